@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { listParameterOptions } from '../../src/app/playground/scaling/parameterMenu.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
-import { withLaw, withPartialPoints } from '../../src/findings/curves/reading.ts';
+import { withLaw } from '../../src/findings/curves/reading.ts';
 import { markUnfinished } from '../../src/findings/curves/unfinished.ts';
 import { findWayOn } from '../../src/findings/curves/wayOn.ts';
 import { listInertMetrics, listMetricTrials } from '../../src/findings/points/inertMetrics.ts';
@@ -30,16 +30,15 @@ describe('a fault', () => {
     );
   });
 
-  it('leaves a line through the runs that finish, with their count and without a winner', async () => {
+  it('gives no mean and no winner where only some runs finish', async () => {
     const { setup, curves, text } = await readState(
       withFault('talk', 'crash', { betweenSeconds: 2, lastsSeconds: 0.8 }),
     );
     const [hub] = curves;
-    expect(hub.partial.length).toBeGreaterThan(1);
-    expect(withPartialPoints(hub).points).toHaveLength(hub.points.length + hub.partial.length);
-    expect(markUnfinished(setup, curves)).toMatchObject([
-      { note: expect.stringMatching(/^Marked points average only \d+ to \d+ of 12 runs\.$/) },
-    ]);
+    const partly = hub.samples.filter(({ outcomes }) => outcomes.includes(null) && outcomes.some(Boolean));
+    expect(partly.length).toBeGreaterThan(1);
+    expect(hub.points.filter(({ n }) => partly.some(({ at }) => at === n))).toEqual([]);
+    expect(markUnfinished(setup, curves)).toMatchObject([{ kind: 'unfinished' }]);
     expect(text).toContain('“Crashes” added, the update does not reach every agent in some runs for Hub');
     expect(text).not.toContain('beats');
   });

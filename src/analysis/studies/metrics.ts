@@ -4,7 +4,7 @@ import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Environment } from '../../engine/contract/environment.ts';
 import { describeMetric } from '../../engine/contract/metric.ts';
 import type { Module } from '../../engine/contract/module.ts';
-import { metricReaders } from '../../engine/kernel/outcome.ts';
+import { type MetricReader, metricReaders } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { metrics } from '../../engine/modules/metrics/index.ts';
 import { type Choice, type Scenario, several, single } from '../../engine/contract/scenario.ts';
@@ -13,7 +13,7 @@ import { messageCounts } from './messageCounts.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
 /** What is needed to display a metric. */
-export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary'>;
+export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary' | 'better'>;
 
 /** The metrics of a validated scenario by full id: "environment.tokens", "faults.0.crashes", "world.sent". */
 export function metricsOf(scenario: Scenario): Map<string, Measure> {
@@ -62,9 +62,30 @@ export function resolveMetricId(name: string, all: readonly string[]): string {
 export const hasMetric = (name: string, all: readonly string[]): boolean =>
   all.some((one) => one === name || one.endsWith(`.${name}`));
 
-/** Reads metrics by the names given. A metric that is missing or has no value yet is NaN. */
-export function* readMetrics(world: World, wanted: readonly string[]): Resumable<Record<string, number>> {
+/** The values of `Row.ended` for a run that did its work, or reached the threshold that the study asked for. */
+export const FINISHED = ['done', 'converged', 'agreed', 'reached'];
+
+function isUnfinished({ source }: MetricReader, ended: string): boolean {
+  if (!source) return false;
+  const { metric, layer } = source;
+  if (metric.isStillCounting?.(layer.state, layer.host)) return true;
+  return !FINISHED.includes(ended) && metric.isTimeToFinish?.(layer.values) === true;
+}
+
+/** The metrics of a stopped run that hold only a time or a count so far, which must not pass for a result. */
+export const listUnfinished = (world: World, ended: string): string[] =>
+  metricReaders(world)
+    .filter((reader) => isUnfinished(reader, ended))
+    .map(({ info }) => info.id);
+
+/** Reads metrics by the names given. A metric that is missing, has no value yet or is `withheld` is NaN. */
+export function* readMetrics(
+  world: World,
+  wanted: readonly string[],
+  withheld: readonly string[] = [],
+): Resumable<Record<string, number>> {
   const all = new Map(metricReaders(world).map(({ info, read }) => [info.id, read]));
+  for (const id of withheld) all.set(id, () => Number.NaN);
   if (wanted.some(isMessageCount))
     for (const { metric, read } of messageCounts(world.scenario)) all.set(metric, () => read(world));
   const ids = [...all.keys()];
@@ -80,4 +101,14 @@ export function* readMetrics(world: World, wanted: readonly string[]): Resumable
     if (denominator !== undefined) found[name] /= (yield* readTerm(denominator)) || Number.NaN;
   }
   return found;
+}
+
+/** The direction that a metric declares to be better in all of these scenarios. A ratio of two metrics has none. */
+export function declaredDirection(name: string, scenarios: readonly Scenario[]): Measure['better'] {
+  const directions = scenarios.map((scenario) => {
+    const found = studyMetricsOf(scenario);
+    const ids = [...found.keys()];
+    return hasMetric(name, ids) ? found.get(resolveMetricId(name, ids))?.better : undefined;
+  });
+  return new Set(directions).size === 1 ? directions[0] : undefined;
 }

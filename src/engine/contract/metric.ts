@@ -24,10 +24,12 @@ export interface Metric<S = unknown, V = unknown> extends MetricInfo {
   /** For a mean or share of what exists now, such as the running agents: it can become NaN again. */
   intermittent?: true;
   /**
-   * Whether, with these values, it measures the time to finish the run's work. It is then final only in a run that ends
-   * as done or converged. `run` warns of any other, and a study's summary leaves it out.
+   * Whether, with these values, it measures the time to finish the run's work. It is then a result only of a run that
+   * ends as done or converged. In any other, `run` and studies give it no value.
    */
   isTimeToFinish?(values: V): boolean;
+  /** For a count up to an event that need not end the run: whether that event is still to come. It is then no result either. */
+  isStillCounting?(state: S, host: Host): boolean;
   /** Replaces `label` if the environment's training task is regression. */
   regressionLabel?: string;
 }
@@ -42,6 +44,7 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
     percentile: _percentile,
     intermittent: _intermittent,
     isTimeToFinish: _isTimeToFinish,
+    isStillCounting: _isStillCounting,
     regressionLabel,
     ...info
   } = declared;

@@ -1,4 +1,3 @@
-import { extent } from 'd3';
 import { isFinished } from '../../analysis/studies/scaling/curve.ts';
 import { explainMissing } from '../../analysis/studies/scaling/shortfalls.ts';
 import type { CurveLayer } from '../answer.ts';
@@ -22,18 +21,6 @@ export function listReasons({ axis }: ScalingSetup, { variant, samples, failing 
   return [...reasons, explainMissing(measure, samples, axis.path, Boolean(scenario.learner))];
 }
 
-/** How many runs are behind the partial points, if there are any. */
-function countFinished({ sampling }: ScalingSetup, curves: readonly SimulatedCurve[]): string | undefined {
-  const counts = curves.flatMap(({ samples, partial }) =>
-    samples
-      .filter(({ at }) => partial.some(({ n }) => n === at))
-      .map(({ outcomes }) => outcomes.filter((outcome) => outcome !== null).length),
-  );
-  if (counts.length === 0) return undefined;
-  const range = [...new Set(extent(counts))].join(' to ');
-  return `Marked points average only ${range} of ${sampling.seeds} runs.`;
-}
-
 /** Marks the sizes up to `reach` whose runs fail or have no result. The note gives the reason, if there is just one. */
 export function markUnfinished(
   setup: ScalingSetup,
@@ -54,7 +41,7 @@ export function markUnfinished(
     {
       kind: 'unfinished',
       sizes,
-      note: countFinished(setup, curves) ?? (isBrief ? note : 'Here, runs fail or do not finish.'),
+      note: isBrief ? note : 'Here, runs fail or do not finish.',
     },
   ];
 }

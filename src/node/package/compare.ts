@@ -11,13 +11,13 @@ import { type Holds, holds } from '../../analysis/studies/findings/holds.ts';
 import { type Effect, effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
 import { type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
 import { meansAt, type Ranges, settingsWithin } from '../../analysis/studies/findings/settings.ts';
+import { declaredDirection } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { rejectUnknownOptions } from './knownOptions.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
 import { study, type StudyOptions } from './study.ts';
-import { withoutUnfinished } from './unfinished.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
@@ -32,6 +32,7 @@ export interface CompareOptions
   measure: string;
   /** Runs per design and ablation. Default: 20. */
   seeds?: number;
+  /** Which values of the metric are better. Default: those that the metric declares, if it does. */
   better?: 'more' | 'less';
   /** Parameter ranges for the sensitivity analysis, by path. */
   within?: Readonly<Record<string, readonly [from: number, to: number]>>;
@@ -46,7 +47,12 @@ export interface Comparison {
   difference: Estimate;
   /** Each mechanism's contribution, largest first. The contributions sum to the difference. */
   parts: Part[];
-  /** With `within`: the share of sampled settings in which the second design is better. */
+  /** Which values of the metric are better. Absent if neither the metric nor the options say. */
+  better?: 'more' | 'less';
+  /**
+   * With `within`: the share of sampled settings in which the second design is better, or without `better`, higher.
+   * Absent, as `effects` is, if some of their runs have no value.
+   */
   holds?: Holds;
   effects?: Effect[];
   /** Input that was ignored and runs that were cut short. Absent if there is nothing to report. */
@@ -86,7 +92,7 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     measure,
     seeds = 20,
     within,
-    better = 'more',
+    better: givenDirection,
     settings = 100,
     ...rest
   } = options;
@@ -97,16 +103,8 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const warnings = new Warnings(options.onWarning);
   const withWarnings = (result: Comparison): Comparison =>
     warnings.list.length > 0 ? { ...result, warnings: warnings.list } : result;
-  const runStudy = async (more: Partial<StudyOptions>) => {
-    const { header, rows } = await study({
-      ...rest,
-      scenario: source,
-      measure: [measure],
-      onWarning: warnings.add,
-      ...more,
-    });
-    return { header, rows: withoutUnfinished(header.study, rows).rows };
-  };
+  const runStudy = (more: Partial<StudyOptions>) =>
+    study({ ...rest, scenario: source, measure: [measure], onWarning: warnings.add, ...more });
   const pair = [
     normalizeDesign(scenario, designs[names[0]], warnings),
     normalizeDesign(scenario, designs[names[1]], warnings),
@@ -115,10 +113,13 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const ablations = partsStudy(scenario, pair);
   const { rows } = await runStudy({ designs: ablations.designs, vary: {}, seeds });
   const { first, second } = selectUnablated(rows, ablations.mechanisms.length, measure);
+  const scenarios = pair.map((design) => completeScenario(patched(scenario, design)));
+  const better = givenDirection ?? declaredDirection(measure, scenarios);
   const comparison = {
     means: { [names[0]]: estimate(first), [names[1]]: estimate(second) },
     difference: difference(second, first),
     parts: partsOf(ablations, rows, measure),
+    ...(better && { better }),
   };
   if (!within) return withWarnings(comparison);
 
@@ -127,7 +128,14 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     const means = meansAt(table.header.study, table.rows, measure);
     return { first: means[names[0]], second: means[names[1]] };
   }
-  const sensitivity = await testSensitivity(toRanges(scenario, within), settings, better, measureAt);
+  const sensitivity = await testSensitivity(
+    toRanges(scenario, within),
+    settings,
+    better ?? 'more',
+    measureAt,
+  );
+  if (!sensitivity)
+    warnings.add(`Some runs within the ranges have no value for ${measure}, so the ranges were not judged.`);
   return withWarnings({ ...comparison, ...sensitivity });
 }
 
@@ -148,13 +156,16 @@ function toRanges(scenario: unknown, within: NonNullable<CompareOptions['within'
   );
 }
 
-/** Compares the designs at random settings, and screens the parameters by Morris's method of elementary effects. */
+/**
+ * Compares the designs at random settings, and screens the parameters by Morris's method of elementary effects. Null if
+ * a setting has no result, because leaving it out would favour the design that did not finish.
+ */
 async function testSensitivity(
   ranges: Ranges,
   settingCount: number,
   better: 'more' | 'less',
   measureAt: (points: ByPath[]) => Promise<PairedValues>,
-): Promise<Pick<Comparison, 'holds' | 'effects'>> {
+): Promise<Pick<Comparison, 'holds' | 'effects'> | null> {
   const chance = new Chance(1, 'settings');
   const sampled = await measureAt(settingsWithin(ranges, settingCount, chance));
   // A walk has a starting point, and one more point for each parameter.
@@ -162,6 +173,7 @@ async function testSensitivity(
   const walks = walksWithin(ranges, walkCount, chance);
   const walked = await measureAt(walks);
   const differences = walked.second.map((value, i) => value - walked.first[i]);
+  if ([...sampled.first, ...sampled.second, ...differences].some(Number.isNaN)) return null;
   return {
     holds: holds(sampled.second, sampled.first, better),
     effects: effectsOf(ranges, walks, differences),

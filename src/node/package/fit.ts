@@ -2,6 +2,7 @@
  * The library's `fit`: selects pairs of a size and a value from a file, a study's table or a list, and fits scaling
  * laws to each group of them. A group is one curve, and ungrouped data is a single group with the name ''.
  */
+import { groups as groupBy } from 'd3';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { rejectOwnFormat } from '../../document/links/ownFormats.ts';
@@ -28,7 +29,7 @@ import { readHead } from './table/lines.ts';
 import { read, type Table } from './table/read.ts';
 import { looksLikeTable } from './table/reader.ts';
 import { readTraceMeasurements, TRACE_SUMMARY_COMMAND } from './traceMeasurements.ts';
-import { withoutUnfinished } from './unfinished.ts';
+import { haveResults } from './unfinished.ts';
 
 const MAX_GROUPS = 100;
 /** `MAX_MEASUREMENT_BYTES` is applied to a text's characters, so its file may be this many times as large. */
@@ -89,14 +90,16 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   const x = requireOne('x', options.x ?? (paths.includes('agents') ? 'agents' : undefined), paths);
   const y = requireOne('y', options.y ?? study.measure[0], study.measure);
   const design = requireOne('design', options.design, Object.keys(study.designs));
-  const own = withoutUnfinished(study, rows).rows.filter((row) => row.design === design);
+  const own = rows.filter((row) => row.design === design);
   const other = paths.find(
     (path) => path !== x && new Set(own.map(({ values }) => String(values[path]))).size > 1,
   );
   if (other)
     throw new RangeError(`the study also varies ${other}; expected only ${x} to vary within a design`);
-  // A run that ended with 'events' reached its limit on events before it finished.
-  const usable = own.filter(({ ended, measures }) => ended !== 'events' && Number.isFinite(measures[y]));
+  // Where some runs have no result, the others are the lucky ones, and would bend the law.
+  const usable = groupBy(own, ({ values }) => values[x]).flatMap(([, atSize]) =>
+    haveResults(study, atSize, y) ? atSize : [],
+  );
   const skipped = own.length - usable.length;
   return {
     x,
@@ -104,7 +107,9 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
     groups: [{ name: '', pairs: usable.map(({ values, measures }) => [Number(values[x]), measures[y]]) }],
     warnings:
       skipped > 0
-        ? [`${skipped} of ${own.length} runs were cut short or have no value, and were left out.`]
+        ? [
+            `${skipped} of ${own.length} runs were left out, because some runs with their value of ${x} have no result.`,
+          ]
         : [],
   };
 }

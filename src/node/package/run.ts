@@ -5,15 +5,19 @@
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import { sourceQuestion } from '../../document/links/readQuestion.ts';
 import type { Design } from '../../content/questions/question.ts';
+import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { readProcess, settleSeconds } from '../../engine/contract/processSteps.ts';
+import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import { agentNames } from '../../engine/kernel/recording/descriptions.ts';
+import type { World } from '../../engine/kernel/world.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { ImportReport } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
-import { metricsOf } from '../../analysis/studies/metrics.ts';
+import { listUnfinished, metricsOf, readMetrics } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
-import { executeRun } from '../../analysis/studies/executeRun.ts';
+import { simulate } from '../../analysis/studies/executeRun.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { rejectValue } from '../../engine/contract/values.ts';
@@ -22,8 +26,7 @@ import { checkMemory } from './memory.ts';
 import { finishWatched } from './sandbox.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
-import { warnOfUnfinishedRun } from './unfinished.ts';
-import { RAISE_LIMIT_HINT, Warnings } from './warnings.ts';
+import { MORE_TIME_HINT, RAISE_LIMIT_HINT, Warnings } from './warnings.ts';
 
 export interface RunOptions {
   /** Overrides the scenario's seed. */
@@ -42,7 +45,9 @@ export interface Outcome {
   seed: number;
   /** The final state, such as "converged". "time" means that the duration elapsed, "events" that the work limit was hit. */
   ended: string;
-  /** All metrics by full name, such as "world.sent". */
+  /** The simulated second at which the work limit stopped the run, if it did. The metrics are those of that moment. */
+  stoppedAt?: number;
+  /** All metrics by full name, such as "world.sent". One without a value, such as the time to finish unfinished work, is NaN. */
   measures: Readonly<Record<string, number>>;
   /** What was migrated or ignored when the link or file was opened. Absent if nothing was. */
   notices?: readonly string[];
@@ -121,6 +126,13 @@ function describeWarmUp({ environment, agents }: Scenario): string {
   return `The run ended during its warm-up of ${seconds} simulated seconds, so its output is not that of a long run. Run it for longer, as with --seconds ${10 * seconds}, and read the output after warm-up.`;
 }
 
+/** The run's warnings, and the violated invariant if a user's program took part. */
+function listWarnings(world: World, scenario: Scenario): string[] {
+  const warnings = [...world.warnings];
+  if (world.verdict && programsOf(scenario).length > 0) warnings.push(world.verdict.text);
+  return warnings.map((text) => withAgentNames(text, agentNames(world)));
+}
+
 function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): RunDetails {
   const { seconds, maxEvents, set = {} } = options;
   // `normalized` has its imported data read, and `complete` also has every default filled in.
@@ -131,24 +143,34 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
   const { seed } = complete;
   const warnings = new Warnings();
   warnings.addAll(normalized.warnings);
-  // A single run is executed as a study with one design and one seed, which records every metric.
-  const measure = [...metricsOf(complete).keys()];
-  const study = { scenario, commands, measure, vary: {}, designs: { run: {} }, seeds: 1, seconds, maxEvents };
-  const { ended, measures } = finishWatched(complete, (isLate) =>
-    executeRun(study, { run: 0, seed, design: 'run', values: {} }, isLate, warnings.add),
-  );
+  const { world, ended, unfinished, measures } = finishWatched(complete, function* (isLate) {
+    const end = yield* simulate({ commands, seconds, maxEvents }, complete, isLate);
+    const withheld = listUnfinished(end.world, end.ended);
+    const ids = [...metricsOf(complete).keys()];
+    return { ...end, unfinished: withheld, measures: yield* readMetrics(end.world, ids, withheld) };
+  });
+  warnings.addAll(listWarnings(world, complete));
   if (ended === 'events') {
-    const elapsed = Number(measures['world.seconds'].toPrecision(4));
+    const elapsed = Number(world.now.toPrecision(4));
     const progress = seconds === undefined ? elapsed : `${elapsed} of ${seconds}`;
     warnings.add(`The work limit cut the run short after ${progress} simulated seconds. ${RAISE_LIMIT_HINT}`);
   }
-  if (ended === 'time') warnings.addAll(warnOfUnfinishedRun(complete, measures['world.seconds']));
+  if (ended === 'time' && unfinished.length > 0)
+    warnings.add(
+      `The run stopped after ${world.now} simulated seconds with its work unfinished, so there is no value for ${unfinished.join(', ')}. ${MORE_TIME_HINT}`,
+    );
   if (ended === 'time' && Number.isNaN(measures['environment.settledThroughput']))
     warnings.add(describeWarmUp(complete));
   return {
     scenario: complete,
     imports: normalized.reports.map(({ report }) => report),
-    outcome: { seed, ended, measures, ...(warnings.list.length > 0 && { warnings: warnings.list }) },
+    outcome: {
+      seed,
+      ended,
+      ...(ended === 'events' && { stoppedAt: world.now }),
+      measures,
+      ...(warnings.list.length > 0 && { warnings: warnings.list }),
+    },
   };
 }
 

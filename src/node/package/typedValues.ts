@@ -5,7 +5,7 @@ import type { Param, Value } from '../../engine/contract/params.ts';
 import { several, single } from '../../engine/contract/scenario.ts';
 import { show } from '../../engine/contract/values.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
-import type { ByPath, Study } from '../../analysis/studies/study.ts';
+import type { ByPath } from '../../analysis/studies/study.ts';
 
 function findParam(scenario: unknown, path: string): Param | undefined {
   const keys = path.split('.');
@@ -104,22 +104,21 @@ export function typedAxes(
   for (const [path, values] of Object.entries(axes)) checkPath(path, values?.[0]);
   const scenarios = scenariosOf(scenario, designs);
   return Object.fromEntries(
-    Object.entries(axes).map(([path, values]) => [
-      path,
-      Array.isArray(values) ? values.map((value) => typedValue(scenarios, path, value)) : values,
-    ]),
+    Object.entries(axes).map(([path, values]) => {
+      if (!Array.isArray(values)) return [path, values];
+      const typed = values.map((value) => typedValue(scenarios, path, value));
+      rejectMixedShares(scenarios.map((one) => findParam(one, path)).find(Boolean), path, typed);
+      return [path, typed];
+    }),
   );
 }
 
-/** Warns of each varied path that has counts among shares, since 1 then looks like 100% but means one agent. */
-export function describeMixedShares({ scenario, designs, vary }: Study): string[] {
-  const scenarios = scenariosOf(scenario, designs);
-  return Object.entries(vary).flatMap(([path, values]) => {
-    const param = scenarios.map((one) => findParam(one, path)).find(Boolean);
-    if (param?.kind !== 'number' || !Array.isArray(values)) return [];
-    const hasShares = values.some((value) => holdsShare(param, value));
-    return hasShares && values.some((value) => value >= 1)
-      ? `${path} mixes shares with counts: a value below 1 is a share, but 1 means one agent, not 100%. For all agents, give their number.`
-      : [];
-  });
+/** Throws a RangeError for counts of agents among shares, because 1 then looks like 100% but means one agent. */
+function rejectMixedShares(param: Param | undefined, path: string, values: readonly Value[]): void {
+  if (param?.kind !== 'number' || !values.some((value) => holdsShare(param, Number(value)))) return;
+  const count = values.find((value) => Number(value) >= 1);
+  if (count !== undefined)
+    throw new RangeError(
+      `vary.${path}: ${show(count)} is a number of agents, but the values below 1 are shares; expected numbers of agents throughout`,
+    );
 }

@@ -1,14 +1,22 @@
-import type { Row } from '../../analysis/studies/study.ts';
+import type { Row, Study } from '../../analysis/studies/study.ts';
 
 export const RAISE_LIMIT_HINT = 'Raise the limit with --max-events (maxEvents in the library).';
+export const MORE_TIME_HINT = 'If the work needs longer, raise --seconds (seconds in the library).';
 
 export const describeCutShort = (count: number, total: number): string =>
-  `The work limit cut short ${count} of ${total} runs, so their metrics are incomplete. Saved rows mark them with ended = "events". ${RAISE_LIMIT_HINT}`;
+  `The work limit cut short ${count} of ${total} runs, so they have no values. Saved rows mark them with ended = "events". ${RAISE_LIMIT_HINT}`;
 
 /** A warning if any of the runs hit the work limit. */
 export function cutShortWarnings(rows: readonly Row[]): string[] {
   const count = rows.filter(({ ended }) => ended === 'events').length;
   return count > 0 ? [describeCutShort(count, rows.length)] : [];
+}
+
+/** A warning if the time ran out before the study's first metric had a value. */
+export function unfinishedWarnings({ measure: [metric] }: Study, rows: readonly Row[]): string[] {
+  const { length } = rows.filter(({ ended, measures }) => ended === 'time' && Number.isNaN(measures[metric]));
+  const text = `${length} of ${rows.length} runs were unfinished when their time ran out, so they have no value for ${metric}.`;
+  return length > 0 ? [`${text} ${MORE_TIME_HINT}`] : [];
 }
 
 /** Collects distinct warnings and passes each new one on. */

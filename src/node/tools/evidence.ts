@@ -1,12 +1,13 @@
 /** `npm run evidence`: runs the comparisons with published results, and prints or stores their verdicts. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
-import { errorText } from '../../engine/contract/values.ts';
+import { errorText, isObject } from '../../engine/contract/values.ts';
 import { readCases, selectCases } from '../../evidence/select.ts';
 import { originLabels } from '../../evidence/originLabels.ts';
 import { originOf, origins } from '../../evidence/origin.ts';
 import { type Row, rowOf, runCase } from '../../evidence/run.ts';
 import type { Case, Figure } from '../../evidence/types.ts';
+import { refuseForeignFile } from '../package/ownFile.ts';
 
 const HELP = `Compares the engine with published results, measured curves and closed forms.
   --cases FILE     read cases from a JSON file instead of the bundled ones
@@ -110,6 +111,18 @@ function writeResults(file: string, rows: readonly Row[]): void {
   writeFileSync(file, `${JSON.stringify({ results: Object.fromEntries(entries) }, null, 1)}\n`);
 }
 
+const haveKeys = (items: readonly unknown[], keys: readonly string[]): boolean =>
+  items.every((item) => isObject(item) && keys.every((key) => key in item));
+
+const isResultsFile = (json: unknown): boolean =>
+  isObject(json) &&
+  Object.keys(json).length === 1 &&
+  isObject(json.results) &&
+  haveKeys(Object.values(json.results), ['value', 'reps', 'sd', 'se']);
+
+const isRowsFile = (json: unknown): boolean =>
+  Array.isArray(json) && haveKeys(json, ['id', 'from', 'verdict']);
+
 /** Returns the exit code. */
 function main(): number {
   const { values } = parseArgs({ options });
@@ -120,6 +133,8 @@ function main(): number {
   if (!(Number(values.scale) > 0 && Number(values.scale) <= 1000))
     throw new Error(`--scale: ${values.scale}; expected a number above 0 and at most 1000`);
   if (!/^\d+$/.test(values.seed)) throw new Error(`--seed: ${values.seed}; expected a whole number`);
+  if (values.json) refuseForeignFile('--json', values.json, isResultsFile);
+  if (values.rows) refuseForeignFile('--rows', values.rows, isRowsFile);
   const cases = readCases(values.cases);
   const chosen = selectCases(cases, values.family, values.id);
   printCaseCounts(chosen);

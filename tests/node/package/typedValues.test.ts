@@ -47,9 +47,7 @@ it('sweeps percentages', async () => {
   expect(warnings).toBeUndefined();
 });
 
-it('warns that 1 means one agent only among shares', async () => {
-  expect((await sweep([0.25, 0.5, 0.75, 1])).warnings).toEqual([
-    expect.stringContaining('1 means one agent'),
-  ]);
+it('refuses a count of agents among shares', async () => {
+  await expect(sweep([0.25, 0.5, 0.75, 1])).rejects.toThrow('expected numbers of agents throughout');
   expect((await sweep([0, 1, 2])).warnings).toBeUndefined();
 });

@@ -46,9 +46,10 @@ export function bordersOf(
 
 /** Whether a design's metric takes a large and significant step from `point` to the axis value `to`. */
 function isCliff(points: readonly Point[], point: Point, to: Value): boolean {
-  const curve = points.filter(({ side }) => side === point.side);
+  // Where some seeds have no value, the mean of the others is biased.
+  const curve = points.filter(({ side, missed }) => side === point.side && !missed);
   const next = curve.find(({ at }) => at === to);
-  if (!next) return false;
+  if (!next || point.missed) return false;
   const means = curve.map(({ mean }) => mean);
   const range = Math.max(...means) - Math.min(...means);
   const step = Math.abs(next.mean - point.mean);

@@ -95,7 +95,7 @@ export function partsOf({ mechanisms }: Parts, rows: readonly Row[], measure: st
   }));
   const rest = {
     mechanism: 'rest',
-    label: 'how the work is divided',
+    label: 'the rest of the design',
     ...bootstrap(completeSeeds.map((results) => gapWith(results, 0))),
   };
   return [...parts, rest].sort((a, b) => Math.abs(b.mean) - Math.abs(a.mean));

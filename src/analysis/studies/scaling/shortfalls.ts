@@ -3,7 +3,6 @@
  * much of their work failed. A sample holds the runs at one axis value, `at`.
  */
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
-import type { Measurement } from '../../statistics/scaling/sizes.ts';
 import { isFinished } from './curve.ts';
 import { type MeasuredSample, meanOfQuantity } from './quantity.ts';
 
@@ -26,14 +25,6 @@ export const isFailing = (measure: ScalingMeasure, sample: MeasuredSample): bool
 /** The samples that conclusions may rest on, in ascending order. */
 export const soundSamples = (measure: ScalingMeasure, samples: readonly MeasuredSample[]): MeasuredSample[] =>
   ascending(samples).filter((sample) => isFinished(sample) && !isFailing(measure, sample));
-
-/** The results of the finished runs at the values where others have none. An unsafe design gets no such point. */
-export const partialMeasurements = (samples: readonly MeasuredSample[]): Measurement[] =>
-  samples
-    .filter((sample) => !isFinished(sample) && !sample.violated)
-    .flatMap(({ at, outcomes }) =>
-      outcomes.filter((value) => value !== null).map((value): Measurement => [Number(at), value]),
-    );
 
 const ascending = (samples: readonly MeasuredSample[]): MeasuredSample[] =>
   samples.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));

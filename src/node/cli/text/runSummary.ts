@@ -18,9 +18,15 @@ function formatSummaryValue(value = Number.NaN): string {
 const collectMetrics = (runs: readonly RunDetails[]): Map<string, Measure> =>
   new Map(runs.flatMap(({ scenario }) => [...metricsOf(scenario)]));
 
+function nameColumn(run: RunDetails, isAlone: boolean): string {
+  const { stoppedAt } = run.outcome;
+  const name = isAlone ? 'value' : labelOf(run);
+  return stoppedAt === undefined ? name : `${name} (cut short at ${formatSummaryValue(stoppedAt)} s)`;
+}
+
 function formatMetrics(runs: readonly RunDetails[]): string {
   return formatColumns([
-    ['metric', ...(runs.length > 1 ? runs.map(labelOf) : ['value']), 'description'],
+    ['metric', ...runs.map((run) => nameColumn(run, runs.length === 1)), 'description'],
     ...[...collectMetrics(runs)].map(([name, metric]) => [
       name,
       ...runs.map(({ outcome }) => formatSummaryValue(outcome.measures[name])),

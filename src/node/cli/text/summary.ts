@@ -2,10 +2,16 @@
  * The text that the command line prints at the end of a study. A cell is one design at one set of parameter values,
  * and a row is one run of a cell with one seed. `summarizeStudy` is the entry point.
  */
-import { hasMetric, metricsOf, resolveMetricId } from '../../../analysis/studies/metrics.ts';
+import {
+  declaredDirection,
+  hasMetric,
+  metricsOf,
+  resolveMetricId,
+} from '../../../analysis/studies/metrics.ts';
 import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
 import { formatFixed } from '../../../engine/contract/format.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { completeScenario } from '../../../engine/scenario/parse.ts';
 import { guessKind } from '../../../input/measurements/names.ts';
 import { describeParameters, describeVerdict } from '../../../analysis/statistics/scaling/describe.ts';
@@ -14,18 +20,21 @@ import { type Border, bordersOf, finer } from '../../../analysis/studies/finding
 import { estimate } from '../../../analysis/statistics/interval.ts';
 import { type Point, pointOf } from '../../../analysis/studies/point.ts';
 import { DEFAULT_DESIGN, type DesignLabels } from '../../package/studyOptions.ts';
-import { withoutUnfinished } from '../../package/unfinished.ts';
 import { abbreviate, formatColumns, formatInterval } from './columns.ts';
 import { describeMetric, listModules, sharedItems } from './labels.ts';
 import { describeEnd } from './messages.ts';
 
-/** Explains the design and metric ids of a summary, and names the modules that all its rows share. */
-function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels): string[] {
-  // One cell stands for all that have the same design and modules.
+/** The scenario of one cell for all those that have the same design and modules. */
+function sampleScenarios(study: Study, cells: readonly Cell[]): Scenario[] {
   const keyOf = ({ design, values }: Cell): string =>
     JSON.stringify([design, Object.entries(values).filter(([path]) => path.endsWith('.id'))]);
   const samples = [...new Map(cells.map((cell) => [keyOf(cell), cell])).values()];
-  const scenarios = samples.map((cell) => completeScenario(scenarioOf(study, cell)));
+  return samples.map((cell) => completeScenario(scenarioOf(study, cell)));
+}
+
+/** Explains the design and metric ids of a summary, and names the modules that all its rows share. */
+function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels): string[] {
+  const scenarios = sampleScenarios(study, cells);
   const available = scenarios.map(metricsOf);
   const metrics = study.measure.flatMap((name) => {
     const all = available.find((one) => hasMetric(name, [...one.keys()]));
@@ -42,9 +51,18 @@ function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels)
 
 const designLabel = (design: string): string => (design === DEFAULT_DESIGN ? 'default' : design);
 
+const hasValues = (rows: readonly Row[], metric: string): boolean =>
+  rows.every(({ measures }) => Number.isFinite(measures[metric]));
+
+/** There is no mean unless every run has a value. That of the others, such as the runs that finished, would be biased. */
+function formatMean(rows: readonly Row[], metric: string, isBinary: boolean): string {
+  const values = rows.map(({ measures }) => measures[metric]).filter(Number.isFinite);
+  if (values.length === rows.length) return formatInterval(estimate(values, isBinary));
+  return values.length > 0 ? `– (no value in ${rows.length - values.length})` : '–';
+}
+
 /** One line per point and design, followed by transitions and scaling laws. */
-export function summarizeStudy(study: Study, recorded: readonly Row[], labels: DesignLabels): string {
-  const { rows } = withoutUnfinished(study, recorded);
+export function summarizeStudy(study: Study, rows: readonly Row[], labels: DesignLabels): string {
   const { cells, shares: percentMetrics } = plan(study);
   // Percentages that are always 0 or 100 get a binomial interval.
   const binaryMetrics = percentMetrics.filter((name) =>
@@ -60,11 +78,7 @@ export function summarizeStudy(study: Study, recorded: readonly Row[], labels: D
     designLabel(cell.design),
     String(group.length),
     countEnds(group),
-    ...study.measure.map((name) => {
-      // A metric is NaN in runs where it is undefined.
-      const values = group.map(({ measures }) => measures[name]).filter(Number.isFinite);
-      return values.length > 0 ? formatInterval(estimate(values, binaryMetrics.includes(name))) : '–';
-    }),
+    ...study.measure.map((name) => formatMean(group, name, binaryMetrics.includes(name))),
   ]);
   const table = formatColumns([[...paths, 'design', 'seeds', 'ended', ...study.measure], ...lines]);
   const points = groups.map(({ group }) => pointOf(study, group, binaryMetrics));
@@ -72,8 +86,12 @@ export function summarizeStudy(study: Study, recorded: readonly Row[], labels: D
     table,
     'Values are mean ± 95% confidence interval.',
     ...studyLegend(study, cells, labels),
-    ...describeTransitions(study, points),
-    ...describeScaling(study, rows, percentMetrics),
+    ...describeTransitions(study, cells, points),
+    ...describeScaling(
+      study,
+      groups.map(({ group }) => group),
+      percentMetrics,
+    ),
   ].join('\n');
 }
 
@@ -87,18 +105,20 @@ function countEnds(rows: readonly Row[]): string {
 }
 
 /** Where the result changes, if exactly one parameter is varied. */
-function describeTransitions({ vary, measure: [outcome] }: Study, points: readonly Point[]): string[] {
-  const [axis, ...others] = Object.entries(vary);
+function describeTransitions(study: Study, cells: readonly Cell[], points: readonly Point[]): string[] {
+  const [outcome] = study.measure;
+  const [axis, ...others] = Object.entries(study.vary);
   if (!axis || others.length > 0) return [];
   const [path, values] = axis;
-  const borders = bordersOf(points, values);
+  const better = declaredDirection(outcome, sampleScenarios(study, cells)) ?? 'more';
+  const borders = bordersOf(points, values, better);
   if (borders.length === 0) return [];
   const where = ({ from, to }: Border): string =>
     `Between ${path} ${abbreviate(String(from))} and ${abbreviate(String(to))},`;
   // At a 'border' the best design changes. At a 'cliff' one design's result jumps.
   const sentences = borders.map((border) =>
     border.kind === 'border'
-      ? `${where(border)} the design with the highest ${outcome} changes from "${border.sides[0]}" to "${border.sides[1]}".`
+      ? `${where(border)} the design with the ${better === 'more' ? 'highest' : 'lowest'} ${outcome} changes from "${border.sides[0]}" to "${border.sides[1]}".`
       : `${where(border)} ${outcome} of "${designLabel(border.sides[0])}" changes most.`,
   );
   const more = finer(values, borders);
@@ -107,10 +127,10 @@ function describeTransitions({ vary, measure: [outcome] }: Study, points: readon
 }
 
 /** The cells for one metric of one design: its exponent, the interval and the best law. Null without a fit. */
-function tabulateFit(rows: readonly Row[], design: string, metric: string): string[] | null {
-  // A run that ended with 'events' was cut short by the work limit.
-  const pairs = rows
-    .filter((row) => row.design === design && row.ended !== 'events')
+function tabulateFit(groups: readonly Row[][], design: string, metric: string): string[] | null {
+  const pairs = groups
+    .filter((rows) => rows[0].design === design && hasValues(rows, metric))
+    .flat()
     .map(({ values, measures }): [number, number] => [Number(values.agents), measures[metric]]);
   const fit = fitIfPossible(pairs, guessKind(metric.split('.').at(-1) ?? metric));
   if (!fit?.exponent) return null;
@@ -129,14 +149,14 @@ function tabulateFit(rows: readonly Row[], design: string, metric: string): stri
 /** Fits how each metric scales with the number of agents, given at least three sizes. Percentages are left out. */
 function describeScaling(
   { vary, measure }: Study,
-  rows: readonly Row[],
+  groups: readonly Row[][],
   percentMetrics: readonly string[],
 ): string[] {
   if (Object.keys(vary).join() !== 'agents') return [];
-  const designs = [...new Set(rows.map(({ design }) => design))];
+  const designs = [...new Set(groups.map(([{ design }]) => design))];
   const metrics = measure.filter((name) => !percentMetrics.includes(name));
   const lines = designs
-    .flatMap((design) => metrics.map((metric) => tabulateFit(rows, design, metric)))
+    .flatMap((design) => metrics.map((metric) => tabulateFit(groups, design, metric)))
     .filter((line) => line !== null);
   return lines.length > 0
     ? ['', formatColumns([['design', 'metric', 'scaling', 'exponent 95% CI', 'best fit'], ...lines])]

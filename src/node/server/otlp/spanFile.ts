@@ -1,6 +1,8 @@
 import { open } from 'node:fs/promises';
 
 const NEWLINE = Buffer.from('\n');
+/** How every line that the receiver writes begins. */
+const LINE_START = '{"resource';
 
 export interface SpanFile {
   /** Resolves once the line is on disk. Lines are written one at a time. */
@@ -8,9 +10,17 @@ export interface SpanFile {
   close(): Promise<void>;
 }
 
-/** Opens a JSON Lines file for appending. A new file is private to the user, because traces hold prompts. */
+/**
+ * Opens a JSON Lines file for appending. A new file is private to the user, because traces hold prompts. Rejects with a
+ * RangeError if the file holds something else.
+ */
 export async function openSpanFile(path: string): Promise<SpanFile> {
   const file = await open(path, 'a+', 0o600);
+  const { buffer, bytesRead } = await file.read(Buffer.alloc(LINE_START.length), 0, LINE_START.length, 0);
+  if (!LINE_START.startsWith(buffer.toString('utf8', 0, bytesRead))) {
+    await file.close();
+    throw new RangeError(`--out ${path}: a file that this option did not write; expected a new name`);
+  }
   let queue: Promise<unknown> = Promise.resolve();
   async function write(line: Buffer): Promise<void> {
     // A crash or a full disk may have left half a line, which must not swallow this one.

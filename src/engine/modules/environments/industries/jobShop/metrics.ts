@@ -11,10 +11,10 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     id: 'makespan',
     label: 'Makespan',
     unit: 'units',
-    help: 'Time until the last job finishes, or the elapsed time while jobs remain.',
+    help: 'Time until the last job finishes.',
     better: 'less',
     isTimeToFinish: () => true,
-    read: (state, host, { unitSeconds }) => secondsTaken(state, host) / unitSeconds,
+    read: (state, _host, { unitSeconds }) => (isDone(state) ? state.finishedAt / unitSeconds : Number.NaN),
   },
   {
     id: 'time-taken',
@@ -23,7 +23,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
     help: 'The makespan as a stopwatch, which stops when the last job finishes.',
     better: 'less',
     isTimeToFinish: () => true,
-    read: (state, host) => secondsTaken(state, host),
+    read: (state, { now }) => (isDone(state) ? state.finishedAt : now),
   },
   {
     id: 'operations',
@@ -131,8 +131,7 @@ export const metrics: readonly Metric<JobShopState, Values>[] = [
   },
 ];
 
-const secondsTaken = ({ jobsDone, shop, finishedAt }: JobShopState, { now }: Host): number =>
-  jobsDone === shop.jobs.length ? finishedAt : now;
+const isDone = ({ jobsDone, shop }: JobShopState): boolean => jobsDone === shop.jobs.length;
 
 const lastJobWork = ({ shop, lastJob }: JobShopState): number =>
   (shop.jobs[lastJob] ?? []).reduce((total, { duration }) => total + duration, 0);
@@ -142,7 +141,7 @@ const lastJobWork = ({ shop, lastJob }: JobShopState): number =>
  * unknown until it ends.
  */
 function earliestFinish(state: JobShopState, now: number, unitSeconds: number): number {
-  if (state.jobsDone === state.shop.jobs.length) return state.finishedAt;
+  if (isDone(state)) return state.finishedAt;
   if (state.usesArchitecture) return now;
   // A job's remaining work includes all of its current operation, so it counts from that operation's start.
   const resumesAt = new Float64Array(state.shop.jobs.length).fill(now);

@@ -36,9 +36,10 @@ export function updateConvergence(convergence: Convergence, pulls: number, optim
 
 export const stepsToLearn: Metric<{ convergence: Convergence }> = {
   id: 'stepsToLearn',
-  label: 'Steps to converge',
+  label: 'Steps spent learning',
   unit: '',
-  help: 'Steps until 80% of all pulls in five consecutive steps chose an optimal arm. Until then, the steps so far.',
+  help: 'Steps until 80% of all pulls in five consecutive steps chose an optimal arm. A run that ends sooner has no result.',
   better: 'less',
+  isStillCounting: ({ convergence }) => !convergence.hasConverged,
   read: ({ convergence }) => convergence.steps,
 };

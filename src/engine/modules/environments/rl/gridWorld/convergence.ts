@@ -53,6 +53,10 @@ export function updateConvergence(convergence: Convergence, agent: number, retur
   episodesToConverge[agent] = returns.episodes[agent];
 }
 
+/** Whether every running agent has converged. */
+export const haveAllConverged = ({ stepsToConverge }: Convergence, host: Host): boolean =>
+  stepsToConverge.every((steps, agent) => steps >= 0 || !host.alive[agent]);
+
 /** The mean over agents of a count at the time they converged, or of the count so far if they have not. */
 function meanUntilConverged(
   host: Host,
@@ -69,12 +73,13 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
   [
     {
       id: 'stepsToKnow',
-      label: 'Steps to converge',
+      label: 'Steps spent learning',
       unit: 'steps',
-      help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their steps so far.',
+      help: 'Mean steps per agent until three consecutive episodes are within 1.5 times the shortest path. A run has no result until every agent has got there.',
       better: 'less',
       intermittent: true,
       isTimeToFinish: ({ ends }) => ends === 'known',
+      isStillCounting: ({ convergence }, host) => !haveAllConverged(convergence, host),
       read: ({ convergence, totalSteps, steps }, host) =>
         meanUntilConverged(
           host,
@@ -85,12 +90,13 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     },
     {
       id: 'walksToKnow',
-      label: 'Episodes to converge',
+      label: 'Episodes spent learning',
       unit: '',
-      help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. Unconverged agents count their episodes so far.',
+      help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. A run has no result until every agent has got there.',
       better: 'less',
       intermittent: true,
       isTimeToFinish: ({ ends }) => ends === 'known',
+      isStillCounting: ({ convergence }, host) => !haveAllConverged(convergence, host),
       read: ({ convergence, episodes }, host) =>
         meanUntilConverged(host, convergence, convergence.episodesToConverge, (agent) => episodes[agent]),
     },

@@ -18,7 +18,7 @@ import { gridWorldScenes, UNREACHABLE_GOAL } from './scenes.ts';
 import type { GridWorldState } from './state.ts';
 import { createReturns, meanReturnMetric, recordStep, returnMetrics } from '../episodeReturns.ts';
 import { countTiles, writeActiveTiles } from '../tiles.ts';
-import { convergenceMetrics, createConvergence, updateConvergence } from './convergence.ts';
+import { convergenceMetrics, createConvergence, haveAllConverged, updateConvergence } from './convergence.ts';
 
 /** Two tilings of 2 × 2 tiles, for learners that use function approximation. */
 const TILINGS = 2;
@@ -219,11 +219,8 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   board: ({ map, cell }) => toBoard(map, cell),
   place: (state, host, _values, index, kind) => paintCell(state, host, index, kind),
 
-  // `stepsToConverge` is negative for an agent that has not converged.
   verdict: ({ convergence }, host, { ends }) =>
-    ends === 'known' &&
-    host.down < host.n &&
-    convergence.stepsToConverge.every((steps, agent) => steps >= 0 || !host.alive[agent])
+    ends === 'known' && host.down < host.n && haveAllConverged(convergence, host)
       ? { state: 'done', text: 'Every agent has learned a near-optimal path.' }
       : null,
 });
