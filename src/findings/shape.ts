@@ -115,8 +115,10 @@ export function findShape(points: readonly LinePoint[], rules: ShapeRules): Shap
     const hasDifference = line.some((a) => line.some((b) => isBetter(a, b)));
     return { kind: !hasDifference && isFlat(line, rules) ? 'flat' : 'unclear' };
   }
-  if (losesMuch(best.score - last.score, best.score - first.score) && isBetter(best, last))
-    return { kind: 'peaks', peak: best.at };
+  // The best point is often the noisiest, so a later one may have to show that the line falls.
+  const isAboveEnd = (point: Scored): boolean =>
+    losesMuch(point.score - last.score, best.score - first.score) && isBetter(point, last);
+  if (line.slice(line.indexOf(best)).some(isAboveEnd)) return { kind: 'peaks', peak: best.at };
   if (!isBetter(last, first) || hasSetback(line, isBetter)) return { kind: 'unclear' };
   const bend = findBend(line, best);
   return bend ? { kind: 'levelsOff', bend: bend.at } : { kind: 'improves' };

@@ -38,6 +38,12 @@ describe('a line', () => {
     expect(shapeOf([9, 3, 5, 9], 0, { better: 'less', isTime: true })).toEqual({ kind: 'peaks', peak: 2 });
   });
 
+  it('peaks at a noisy best point if the points after it clearly fall', () => {
+    const noises = [0, 20, 1, 1];
+    const points = [0, 34, 23, 15].map((mean, i) => ({ at: 2 ** i, mean, noise: noises[i] }));
+    expect(findShape(points, { better: 'more', isPercent: true })).toEqual({ kind: 'peaks', peak: 2 });
+  });
+
   it('does not peak if it falls by less than the noise', () => {
     expect(shapeOf([10, 70, 72, 60], 10)).toEqual({ kind: 'levelsOff', bend: 2 });
   });
