@@ -87,13 +87,6 @@ function wordOutcome(facts: Facts, contest: Contest, namesPlace: boolean): Wordi
   return contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest, namesPlace);
 }
 
-/**
- * A chosen measure is named, or a draw would seem to answer the example's title. After the sentence on an idle axis,
- * the measure has been named already, and no place on the axis is worth naming.
- */
-export function wordContest(facts: Facts, contest: Contest, isAxisIdle = false): Wording {
-  const { topic } = facts;
-  const isDraw = contest.kind !== 'lead' && contest.kind !== 'crossing';
-  const basis = topic.isChosen && isDraw && !isAxisIdle && `Measured by ${nameMeasure(topic)}, `;
-  return asSentence(say`${basis}${wordOutcome(facts, contest, !isAxisIdle)}`);
-}
+/** After the sentence on an idle axis, no place on that axis is worth naming. */
+export const wordContest = (facts: Facts, contest: Contest, isAxisIdle = false): Wording =>
+  asSentence(wordOutcome(facts, contest, !isAxisIdle));

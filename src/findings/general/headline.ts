@@ -102,9 +102,10 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
   return areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
 }
 
-type Sentences = readonly (Wording | undefined)[];
+type Sentences = readonly (Wording | false | undefined)[];
 
-const dropEmpty = (sentences: Sentences): Wording[] => sentences.flatMap((one) => (one?.length ? [one] : []));
+const dropEmpty = (sentences: Sentences): Wording[] =>
+  sentences.flatMap((one) => (one && one.length > 0 ? [one] : []));
 
 const join = (sentences: Sentences): Wording =>
   dropEmpty(sentences).flatMap((sentence, i) => say`${i > 0 && ' '}${sentence}`);
@@ -128,12 +129,15 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
     return { wording: join(sentences), compared };
   }
   const idleAxis = wordIdleAxis(facts, compared);
+  const figures = failure ? undefined : wordFaults(facts, compared);
+  // Beside two figures, that neither design is ahead would read as a contradiction.
+  const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
   const before = dropEmpty([
     say`${reply}`,
     wordIgnoredLies(facts) ?? wordUnranked(facts),
-    failure ?? wordFaults(facts, compared),
+    failure ?? figures,
     idleAxis,
-    contest && wordContest(facts, contest, idleAxis !== undefined),
+    isStated && wordContest(facts, contest, idleAxis !== undefined),
   ]);
   const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);

@@ -1,5 +1,5 @@
 /** The sentence for runs that have neither a curve nor words of their own. */
-import { isLead, type Relation } from '../../analysis/statistics/relation.ts';
+import { isLead } from '../../analysis/statistics/relation.ts';
 import type { Reading } from '../../content/examples/answer.ts';
 import { relationOf } from '../../content/examples/resultPhrases.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -19,13 +19,6 @@ interface Basis {
   /** The number of running agents in each run, or NaN. */
   sizes: readonly number[];
 }
-
-const endings: Record<Relation, string> = {
-  ahead: '',
-  behind: '',
-  tied: ': a tie',
-  unknown: ': too close to call',
-};
 
 type PlacedRun = Reading & { role?: Role };
 
@@ -50,8 +43,7 @@ function wordFigures(
   if (runs.every((run) => run.text(id) === first.text(id)))
     return `${subject} ${first.text(id)} in ${runs.length === 2 ? 'both' : 'all'} runs`;
   const quote = (run: PlacedRun): string => `${run.text(id)} ${placeRun(run)}`;
-  if (runs.length === 2)
-    return `${subject} ${quote(first)}, against ${quote(second)}${isJudged ? endings[relationOf(id, first, second)] : ''}`;
+  if (runs.length === 2) return `${subject} ${quote(first)}, against ${quote(second)}`;
   const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
   if (!better || !isJudged)
     return `${subject} ${quote(ranked[0])}, and up to ${quote(ranked[ranked.length - 1])}`;

@@ -194,7 +194,7 @@ describe('a measure that the visitor has chosen', () => {
     [
       success,
       { A: [50, 50], B: [50, 50] },
-      'Measured by the success, A and B tie at every size. More agents make little difference to this figure.',
+      'A and B tie at every size. More agents make little difference to the success.',
     ],
     [
       loss,
@@ -343,4 +343,21 @@ describe('warnings', () => {
       'At 4 agents, safety is violated for A. A beats B at every size, by 2×. At 2 agents, no task is solved.',
     );
   });
+});
+
+it('does not follow the figures of two designs by saying that neither is ahead', () => {
+  const noisy = [
+    lineOf('A', [
+      [30, 120],
+      [30, 120],
+    ]),
+    lineOf('B', [
+      [40, 4],
+      [40, 4],
+    ]),
+  ];
+  expect(headlineOf(throughput, noisy)).toMatch(/^Neither /);
+  expect(headlineOf(throughput, noisy, { addedFaults: ['Crashes'] })).toBe(
+    'At 2 agents and with “Crashes” added, the throughput is 75 for A and 22 for B.',
+  );
 });
