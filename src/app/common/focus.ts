@@ -5,6 +5,8 @@ import { routeStore } from './store/route.ts';
 /** Panels and notices that hold the focus when the user closes them. */
 const CLOSABLE = '.inspector, .shell-notice, .traces-status, [aria-label^=Dismiss]';
 
+const CONTROLS = 'a[href], button, input, select, textarea, summary, [tabindex="0"]';
+
 const findHeading = (): HTMLElement | null => document.querySelector('main h1:not([inert] *)');
 
 function focusElement(element: HTMLElement | null): void {
@@ -21,22 +23,55 @@ export function focusMainView(): void {
   bringIntoView(document.activeElement);
 }
 
+/** The first control after an empty place, or else the last before it, in the smallest box around it that has any. */
+function findNearestControl(place: Range): HTMLElement | undefined {
+  for (let box: Node | null = place.startContainer; box instanceof Element; box = box.parentElement) {
+    const controls = [...box.querySelectorAll<HTMLElement>(CONTROLS)].filter(
+      (one) => one.checkVisibility({ visibilityProperty: true }) && !one.matches(':disabled, [inert] *'),
+    );
+    if (controls.length > 0) return controls.find((one) => place.comparePoint(one, 0) > 0) ?? controls.at(-1);
+  }
+  return undefined;
+}
+
+/** Waits a moment, since a component may know a better place and move the focus there in an effect. */
+function focusNearestControl(place: Range): void {
+  setTimeout(() => {
+    if (document.activeElement === document.body) findNearestControl(place)?.focus({ preventScroll: true });
+  });
+}
+
 /** The focused element, with what identifies the page that it is on. */
 function readFocus() {
   const element = document.activeElement;
   const heading = findHeading();
   const isClosable = Boolean(element?.closest(CLOSABLE));
-  return { element, isClosable, heading, title: heading?.textContent, visit: routeStore.getState().visit };
+  // When the element is removed, the browser collapses this range to where it stood.
+  const place = new Range();
+  if (element) place.selectNode(element);
+  return {
+    element,
+    place,
+    isClosable,
+    heading,
+    title: heading?.textContent,
+    visit: routeStore.getState().visit,
+  };
 }
 
 /**
- * Focuses the heading of a page that has just opened, and the main view after a panel or notice has closed. It
- * never takes the focus from a control inside the page. Returns a function that stops it.
+ * Focuses the heading of a page that has just opened, the main view after a panel or notice has closed, and the nearest
+ * control after any other has gone. It never takes the focus from a control. Returns a function that stops it.
  */
 export function manageFocus(root: Element): () => void {
   let last = readFocus();
   const remember = (): void => {
     last = readFocus();
+  };
+  // After a click, Space is expected to play or pause, and must not press a control that the user never chose.
+  let isPointing = false;
+  const noteInput = ({ type }: Event): void => {
+    isPointing = type === 'pointerdown';
   };
   const observer = new MutationObserver(() => {
     const { activeElement, body } = document;
@@ -54,12 +89,16 @@ export function manageFocus(root: Element): () => void {
     if (hasNavigated && !isNewPage && !hasClosedPanel) return;
     if (isNewPage) focusElement(heading);
     else if (hasClosedPanel) focusMainView();
+    else if (!isPointing) focusNearestControl(last.place);
     remember();
   });
   observer.observe(root, { childList: true, subtree: true });
-  document.addEventListener('focusin', remember);
+  const listening = new AbortController();
+  const options = { capture: true, signal: listening.signal };
+  document.addEventListener('focusin', remember, options);
+  for (const type of ['pointerdown', 'keydown']) document.addEventListener(type, noteInput, options);
   return () => {
     observer.disconnect();
-    document.removeEventListener('focusin', remember);
+    listening.abort();
   };
 }
