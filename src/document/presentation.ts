@@ -134,6 +134,10 @@ export const showsCurve = ({ view }: PlaygroundDocument): boolean => view.scalin
 export const asksForCurve = (catalog: Catalog, document: PlaygroundDocument): boolean =>
   document.view.scaling?.tile ?? (document.view.when === true || isStaged(catalog, document));
 
+/** Whether the page shows the user's measurements and nothing of its runs. */
+export const showsTableAlone = ({ view }: PlaygroundDocument): boolean =>
+  view.main === 'scaling' && view.measured?.alone === true;
+
 /** Whether an example plots means since the start, which soon become flat lines. A learner's keep moving. */
 export const hasSettledMeans = (document: PlaygroundDocument): boolean =>
   !document.scenario.learner && originalOf(document)?.view.window === SINCE_START;
@@ -233,7 +237,7 @@ function withUsableAction(catalog: Catalog, document: PlaygroundDocument, exampl
 /** The example's own heading while its compared runs are intact, or else one made from the scenario's modules. */
 export function automaticHeading(catalog: Catalog, document: PlaygroundDocument): Heading {
   const { scenario, view } = document;
-  if (view.main === 'scaling' && view.measured?.alone)
+  if (view.measured && showsTableAlone(document))
     return {
       title: view.measured.name,
       description: 'Measured data, with the scaling law that fits it best.',

@@ -1,11 +1,13 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
 import { originalOf } from './links/exampleLink.ts';
-import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
+import { withoutFormerRange } from './links/formerRanges.ts';
+import type { PlaygroundDocument, RunSpec, ScalingSettings } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
 import { runsOf } from './designs.ts';
 import { commandsWithout, runDifferences } from './differences.ts';
-import { type Catalog, withLiveValues } from './parameters.ts';
+import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
 import { runLabels } from './lineup.ts';
+import { showsCurve } from './presentation.ts';
 import { switchCommands } from './switches.ts';
 
 /** The commands of a run that the user has added to those of its example. */
@@ -30,11 +32,60 @@ export const findAction = (document: PlaygroundDocument, until = Infinity): Comm
 
 export const nameAction = (action: Command): string => (action.do === 'crash' ? 'the crash' : 'your action');
 
-/** Leaves out how the user looks at the runs, which must not change the headline. */
+/** The actions that alter the network or the map, so that the example's runs say nothing about the user's. */
+const ALTERATIONS: readonly Command['do'][] = ['cut', 'isolate', 'partition', 'slow', 'place'];
+
+export const isAltered = (document: PlaygroundDocument): boolean =>
+  runsOf(document).some((run) => actionsOf(document, run).some((one) => ALTERATIONS.includes(one.do)));
+
+/**
+ * The second from which a link shows what its author did: that of the last value set in an example, or of the last in
+ * which the run parted from a kept one. A run that parted by actions alone opens at the first of those.
+ */
+export function findChangeTime(document: PlaygroundDocument): number | undefined {
+  const { scenario, commands, pinned, view } = document;
+  const settings = originalOf(document) ? ownCommands(document).filter((one) => one.do === 'set') : [];
+  const changes = pinned
+    .filter((run) => !run.linked && isSameValue(run.scenario, scenario))
+    .flatMap((run) => [
+      ...commandsWithout(commands, run.commands),
+      ...commandsWithout(run.commands, commands),
+    ])
+    .concat(settings.filter(({ time }) => time > 0))
+    .sort((a, b) => a.time - b.time);
+  const change = changes.findLast((one) => one.do === 'set') ?? changes.at(0);
+  return change && view.time === undefined ? Math.max(view.start ?? 0, change.time) : undefined;
+}
+
+/** The Scaling tab's choices that decide what is simulated and who wins. The others only present the results. */
+const EXPERIMENT: readonly (keyof ScalingSettings)[] = [
+  'measure',
+  'against',
+  'from',
+  'to',
+  'steps',
+  'spacing',
+  'seeds',
+  'seconds',
+  'target',
+  'work',
+  'better',
+];
+
+/** Whether the user has given an example's curve another measure, axis, range or number of seeds. */
+export function hasOtherExperiment(document: PlaygroundDocument): boolean {
+  const original = originalOf(document);
+  const chosen = withoutFormerRange(document);
+  return original !== undefined && EXPERIMENT.some((key) => chosen[key] !== original.view.scaling?.[key]);
+}
+
+/** Leaves out how the user looks at the runs. The curve's experiment stays, since the headline must agree with it. */
 export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
   const { duration, charts, seeds, scaling } = document.view;
-  const own = { charts, seeds, scaling };
-  return { ...document, view: { ...(originalOf(document)?.view ?? own), duration } };
+  const original = originalOf(document);
+  const view = { ...(original?.view ?? { charts, seeds, scaling }), duration };
+  const isReplotted = original && showsCurve(original) && hasOtherExperiment(document);
+  return { ...document, view: isReplotted ? { ...view, scaling: { ...scaling, tile: true } } : view };
 }
 
 /** The document as if its runs had started with the values that the user set before the second `until`. */
@@ -54,7 +105,7 @@ export function withStartingValues(document: PlaygroundDocument, until = Infinit
   return { ...settleRun(document), pinned: document.pinned.map(settleRun), ...start };
 }
 
-/** The same, without the user's actions. One live run is never judged, so a headline is always about this. */
+/** The same, without the user's actions. */
 export function settle(document: PlaygroundDocument, until = Infinity): PlaygroundDocument {
   const withoutActions = <Run extends RunSpec>(run: Run): Run => ({
     ...run,
@@ -66,11 +117,15 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
   );
 }
 
+/** What a headline is about: the settings up to the second `until`, or the very runs that the user has altered. */
+export const subjectOfHeadline = (document: PlaygroundDocument, until?: number): PlaygroundDocument =>
+  isAltered(document) ? withoutViewChoices(document) : settle(withoutViewChoices(document), until);
+
 /** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */
 export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocument): boolean {
   const original = originalOf(document);
   if (!original || original.view.duration !== document.view.duration) return false;
-  if (original.pinned.length !== document.pinned.length) return false;
+  if (original.pinned.length !== document.pinned.length || hasOtherExperiment(document)) return false;
   const labels = runLabels(catalog, document);
   const originalLabels = runLabels(catalog, original);
   return runsOf(original).every((base, index) => {

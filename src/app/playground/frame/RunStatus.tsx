@@ -76,8 +76,6 @@ export function EditReport(): ReactNode {
 function Caveats(): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  // The user's measurements are then shown without any simulated curve, so no caveat applies.
-  if (document.view.main === 'scaling' && document.view.measured?.alone) return null;
   const anchor = exampleOf(document)?.caveat?.anchor;
   return [
     ...listCaveats(catalog, document).map((text) => <Caveat key={text} text={text} anchor={anchor} />),

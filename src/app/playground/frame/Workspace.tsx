@@ -22,7 +22,7 @@ import { FaultsMenu, HealButton } from '../controls/FaultsMenu.tsx';
 import { ViewMenu } from './ViewMenu.tsx';
 import { PlaybackBar } from '../playback/PlaybackBar.tsx';
 import { RunStatus, StartingStatus } from './RunStatus.tsx';
-import { comparedPicture } from '../../../document/presentation.ts';
+import { comparedPicture, showsTableAlone } from '../../../document/presentation.ts';
 import { firstRunView, isPicture, keepRun, tabOf, type Views } from '../store/views.ts';
 import { type Switch, usePanels } from '../usePanels.ts';
 import { useViews } from './useViews.ts';
@@ -122,10 +122,14 @@ export function Workspace({ shape, text, ...content }: HostContent & { shape: Sh
   const hasSliders = isEditor || controls.some((path) => path !== 'seed');
   // An embed without sliders gives the column's width to the picture.
   const isTextInBar = parts.includes('heading') && !isNarrow && !hasSliders;
-  const column = parts.includes('controls') && !isTextInBar && (
+  // Nothing that belongs to the runs is shown beside a table that stands alone.
+  const hasRuns = !showsTableAlone(document);
+  const column = hasRuns ? (
     <ControlColumn {...content} {...{ isNarrow, allParameters }}>
       {!isNarrow && textAndSwitch}
     </ControlColumn>
+  ) : (
+    !isNarrow && <div className="playground-controls">{text}</div>
   );
 
   const hasMenu = parts.includes('viewMenu');
@@ -137,7 +141,7 @@ export function Workspace({ shape, text, ...content }: HostContent & { shape: Sh
       {isNarrow ? tabs : viewButtons}
       {isTextInBar && <FaultsMenu canAddModules={false} />}
       {hasMenu && <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />}
-      {isEditor && !isNarrow && tab !== 'code' && <CompareMenu main={main} />}
+      {isEditor && hasRuns && !isNarrow && tab !== 'code' && <CompareMenu main={main} />}
       {isNarrow ? viewButtons : tabs}
     </>
   );
@@ -161,10 +165,10 @@ export function Workspace({ shape, text, ...content }: HostContent & { shape: Sh
     <ViewMenuContext value={menuSlots}>
       <Frame
         {...{ shape, views, panels, text, bar, view, playback }}
-        controls={column}
-        status={parts.includes('status') && status}
-        suggestion={content.suggestion}
-        showsAllParameters={allParameters.isOn}
+        controls={parts.includes('controls') && !isTextInBar && column}
+        status={parts.includes('status') && hasRuns && status}
+        suggestion={hasRuns && content.suggestion}
+        showsAllParameters={hasRuns && allParameters.isOn}
       />
     </ViewMenuContext>
   );

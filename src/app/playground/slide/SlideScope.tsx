@@ -1,5 +1,6 @@
 import { type ReactNode, type RefObject, useCallback, useEffect, useRef, useState } from 'react';
 import { createStore, useStore } from 'zustand';
+import { showsTableAlone } from '../../../document/presentation.ts';
 import { showError } from '../../common/store/errors.ts';
 import { retryImport } from '../../common/store/retry.ts';
 import { ExportSlideContext, type SlideTarget } from '../../views/export/SlideItems.tsx';
@@ -49,10 +50,7 @@ export function SlideScope({ page, children }: SlideScopeProps): ReactNode {
     [controller, page, waits],
   );
   // Imported measurements that stand alone have no run, and so no picture or headline.
-  const hasRun = useStore(
-    controller.store,
-    ({ document: { view } }) => !(view.main === 'scaling' && view.measured?.alone),
-  );
+  const hasRun = useStore(controller.store, ({ document }) => !showsTableAlone(document));
   return (
     <ExportSlideContext value={hasRun ? exportSlide : null}>
       <SlideWaitsContext value={waits}>{children}</SlideWaitsContext>
