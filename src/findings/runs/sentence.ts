@@ -59,10 +59,12 @@ export const findEnvironmentStatement = ({
 }: PlaygroundDocument): ResultStatement | undefined =>
   (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
 
-/** Whether the visitor has added a fault or chosen another network. With any other new module, the example is gone. */
+/** Whether the visitor has added a fault, or chosen another network or measure. Any other new module ends the example. */
 function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
-  const networks = runsOf(originalOf(document) ?? document).map(({ scenario }) => scenario.network.id);
+  const original = originalOf(document) ?? document;
+  const networks = runsOf(original).map(({ scenario }) => scenario.network.id);
   return (
+    document.view.scaling?.measure !== original.view.scaling?.measure ||
     !networks.includes(document.scenario.network.id) ||
     listAddedFaults(catalog, document, document).length > 0
   );

@@ -31,7 +31,7 @@ export class EditHistory {
   }
 
   /** Records how things stood before an edit. Quick changes of the same `control` share one step. */
-  record({ wallClockMs }: EditRequest, control?: string, before = this.present): void {
+  record({ wallClockMs }: Pick<EditRequest, 'wallClockMs'>, control?: string, before = this.present): void {
     // Before the first document has opened, there is nothing to go back to.
     if (!this.store.getState().session) return;
     this.steps.push(before, control, wallClockMs);

@@ -8,7 +8,7 @@ import { isSameValue } from '../../../../document/parameters.ts';
 import { showsCurve } from '../../../../document/presentation.ts';
 import { exampleOf } from '../../../../document/links/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
-import { hasDefaultSettings, settle, withoutViewChoices } from '../../../../document/settle.ts';
+import { hasDefaultSettings, isAltered, subjectOfHeadline } from '../../../../document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';
 
 const MAX_REMEMBERED = 100;
@@ -78,7 +78,7 @@ export class HeadlineFeed {
   /** Like the sliders, the headline leaves out the changes that lie ahead of the playhead. */
   private readSettled(): PlaygroundDocument {
     const { document, appliedCommands } = this.controller.state;
-    return settle(withoutViewChoices(document), document.commands.at(appliedCommands)?.time);
+    return subjectOfHeadline(document, document.commands.at(appliedCommands)?.time);
   }
 
   private findKnown(settled: PlaygroundDocument): RunHeadline | undefined {
@@ -131,7 +131,7 @@ export class HeadlineFeed {
     }
     const hasCurve = showsCurve(state.document);
     if (!this.finding && hasCurve) void this.startFinding();
-    const found = hasCurve ? this.finding?.headline : undefined;
+    const found = hasCurve && !isAltered(state.document) ? this.finding?.headline : undefined;
     if (found || isChanging(state)) {
       this.cancel();
       return this.show(found ?? this.shown.headline, !found);
