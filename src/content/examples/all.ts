@@ -2,6 +2,7 @@
 export { architectureExamples } from './architectures.ts';
 export { attemptExamples } from './attempts.ts';
 export { changingPictureExamples } from './changingPicture.ts';
+export { checkpointExamples } from './checkpoints.ts';
 export { commonsExamples } from './commons.ts';
 export { consensusExamples } from './consensus.ts';
 export { doctorExamples } from './doctors.ts';
@@ -37,6 +38,7 @@ export { subagentCostExamples } from './subagentCost.ts';
 export { talkExamples } from './talk.ts';
 export { teamDesignExamples } from './teamDesigns.ts';
 export { teamRewardExamples } from './teamReward.ts';
+export { teamSizeExamples } from './teamSize.ts';
 export { stragglerExamples } from './trainingStragglers.ts';
 export { trustExamples } from './trust.ts';
 export { votesLevelOffExamples } from './votesLevelOff.ts';

@@ -10,7 +10,7 @@ import type { Searchable } from './ranking.ts';
 
 /** By example, the unlisted questions that it comes nearest to. A listed question has an entry of its own id. */
 export const nearestQuestions: Readonly<Record<string, readonly string[]>> = {
-  'team-designs': ['how-many', 'price', 'my-task'],
+  'team-designs': ['price', 'my-task'],
   'sequential-task': ['recording'],
   'llm-relay': ['check'],
   'majority-vote': ['redundancy', 'colleagues'],
@@ -34,7 +34,6 @@ export const nearestQuestions: Readonly<Record<string, readonly string[]>> = {
   'retry-storm': ['why-fall', 'turn-away'],
   microservices: ['ask-twice'],
   'self-healing': ['one-point', 'mend-itself'],
-  storm: ['save'],
   'erasure-coding': ['receipts', 'repeat-or-correct'],
   herding: ['analysts'],
   finance: ['payments'],

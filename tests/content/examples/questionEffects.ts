@@ -5,6 +5,20 @@ const SENT = 'world.sent';
 
 /** What the examples that share a question's id claim, and where that changes. */
 export const questionEffects: Record<string, (read: ReadMetric) => void> = {
+  'how-many'(read) {
+    const correct = (agents: number, pinned?: string, set = {}) =>
+      read('environment.stepsRight', { pinned, set: { agents, ...set } });
+    expect(correct(6)).toBeGreaterThan(correct(1, 'Single agent') + 30);
+    expect(correct(24)).toBeLessThan(correct(6) - 8);
+    expect(correct(24, 'Centralized')).toBeGreaterThan(correct(6) - 4);
+    expect(correct(24, undefined, { 'architecture.budget': 300 })).toBeGreaterThan(correct(24) + 8);
+  },
+  save(read) {
+    const useful = (everySeconds: number) =>
+      read('remedies.0.progress', { set: { 'remedies.0.everySeconds': everySeconds }, at: 10_000 });
+    expect(useful(10)).toBeGreaterThan(Math.max(useful(1), useful(100)) + 15);
+    expect(read('environment.allRight')).toBe(100);
+  },
   talk(read) {
     const all = { pinned: 'All-to-all', set: { agents: 32 } };
     expect([8, 256].map((agents) => read(SENT, { ...all, set: { agents } }))).toEqual([56, 65_280]);

@@ -3,6 +3,7 @@ import { number, type ValuesOf } from '../../contract/params.ts';
 import { defineRemedy } from '../../contract/remedy.ts';
 import type { Task } from '../../contract/task.ts';
 import { type TimeQueue, createTimeQueue, enqueue } from '../../math/timeQueue.ts';
+import { checkpointsScene, createHistory, endPeriod, type History, startPeriod } from './checkpointsScene.ts';
 import { moveDeadlines, popDueTimer } from './shared/timers.ts';
 
 const FAILOVER_TIMER = 0;
@@ -92,6 +93,8 @@ interface State {
   elapsed: number;
   /** The useful work of the latest completed task. */
   lastTaskSeconds: number;
+  /** Only for the picture. */
+  history?: History;
 }
 
 /**
@@ -155,10 +158,10 @@ export const checkpoints = defineRemedy<typeof params, State>({
     },
   ],
 
-  init: ({ n }) => ({
+  init: (host) => ({
     tasks: new Map(),
     activeSteps: new Map(),
-    isDown: new Uint8Array(n),
+    isDown: new Uint8Array(host.n),
     awaitingFailover: new Set(),
     timers: createTimeQueue(),
     crashes: 0,
@@ -168,7 +171,12 @@ export const checkpoints = defineRemedy<typeof params, State>({
     done: 0,
     elapsed: 0,
     lastTaskSeconds: 0,
+    history: createHistory(host),
   }),
+  scenes({ history }, host, values) {
+    const countWithin = (seconds: number): number => checkpointsWithin(values, seconds);
+    return history ? [checkpointsScene(history, host, { ...values, countWithin })] : [];
+  },
   crash: detectCrashes,
   /** A restarted agent resumes waiting tasks without waiting for the spare. */
   restart(state, host, values) {
@@ -222,6 +230,8 @@ export const checkpoints = defineRemedy<typeof params, State>({
     const isRestored = progress.restoredResults[step] !== NO_RESULT;
     const resumedFrom = isRestored ? seconds : Math.min(seconds, progress.savedSeconds[step]);
     state.activeSteps.set(agent, { serial, step, since, seconds, resumedFrom });
+    endPeriod(state.history, host, agent);
+    startPeriod(state.history, { agent, from: since, kind: 'working' }, seconds);
     const working = [...state.activeSteps.values()].filter((active) => active.serial === serial);
     progress.workers = Math.max(progress.workers, working.length);
     const remaining = seconds - resumedFrom;
@@ -234,6 +244,7 @@ export const checkpoints = defineRemedy<typeof params, State>({
     const active = state.activeSteps.get(agent);
     if (active === undefined) return once();
     state.activeSteps.delete(agent);
+    endPeriod(state.history, host, agent);
     const { serial, step, since, seconds } = active;
     const progress = state.tasks.get(serial) as TaskProgress;
     progress.stepSeconds[step] = seconds;
@@ -299,7 +310,10 @@ function detectCrashes(state: State, host: Host, values: Values): void {
   for (let agent = 0; agent < host.n; agent++) {
     const wasDown = isDown[agent] === 1;
     isDown[agent] = 1 - host.alive[agent];
+    if (wasDown && host.alive[agent]) endPeriod(state.history, host, agent);
     if (wasDown || host.alive[agent]) continue;
+    endPeriod(state.history, host, agent, 'interrupted');
+    startPeriod(state.history, { agent, from: host.now, kind: 'down' });
     state.crashes += 1;
     const active = activeSteps.get(agent);
     if (active === undefined) continue;

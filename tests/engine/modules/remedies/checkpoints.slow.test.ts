@@ -1,7 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { exp } from '../../../../src/engine/math/index.ts';
 import { metricValues, verdictOf } from '../../../../src/engine/kernel/outcome.ts';
-import { openWorld } from '../../../../src/engine/open.ts';
+import { DEFAULT_WORK_LIMIT, openWorld } from '../../../../src/engine/open.ts';
+import { atOnce } from '../../../../src/engine/contract/resumable.ts';
+import { startRecorder, stateOf } from '../../../helpers/demos.ts';
+import type { Command } from '../../../../src/engine/contract/command.ts';
+import { plainScenario } from '../../../../src/engine/contract/demo.ts';
+import { readScenes } from '../../../../src/engine/session/scenes.ts';
 
 interface Options {
   id?: string;
@@ -83,4 +88,29 @@ describe('checkpoints', () => {
       })['environment.stepsRight'];
     expect(100 - stepsCorrect([{ id: 'checkpoints' }])).toBeLessThan((100 - stepsCorrect([])) / 4);
   });
+});
+
+it('the picture shows saved work, checkpoints, the work that a crash destroys, and the outage', () => {
+  const scenario = {
+    ...plainScenario,
+    agents: 1,
+    environment: { id: 'tasks', arrivals: 'one', limit: 1, shape: 'apart', steps: 1, work: 100 },
+    architecture: { id: 'single', budget: 1000, tests: false, firstTurn: 0, tries: 'once' },
+    remedies: [{ id: 'checkpoints', everySeconds: 10, saveSeconds: 1 }],
+  };
+  const commands: Command[] = [
+    { time: 15, do: 'crash', agent: 0 },
+    { time: 20, do: 'restart', agent: 0 },
+  ];
+  const recorder = startRecorder({ ...stateOf().document, scenario, commands });
+  atOnce(recorder.record(25, DEFAULT_WORK_LIMIT));
+  const scene = readScenes(recorder.world, 0).find(({ label }) => label === 'Checkpoints');
+  const bars = scene?.kind === 'schedule' ? scene.schedules[0].bars : [];
+  expect(bars.map(({ style, to }) => `${style.label} until ${Math.round(to)}`)).toEqual([
+    'Saved work until 10',
+    'Checkpoint until 11',
+    'Lost in a crash until 15',
+    'Down until 20',
+    'Not saved yet until 25',
+  ]);
 });

@@ -1,0 +1,84 @@
+import { defineExamples } from './define.ts';
+import type { Example } from './example.ts';
+import { type CardFinding, named, say, type Wording } from './finding.ts';
+import { because, endsAhead, lastPoint, pointAt, sizeOf } from './lines.ts';
+import { teamNetwork } from './teamSettings.ts';
+
+const CORRECT = 'environment.stepsRight';
+const DEADLINE = 'environment.deadlineSeconds';
+const BUDGET = 'architecture.budget';
+const OUT_OF_TOKENS = 'architecture.endedByTokens';
+
+/** The budget is in thousands of tokens. Every design compacts its context, and retries while it can. */
+const effort = { budget: 30, turnSeconds: 1, notes: true };
+
+function wordSize(finding: CardFinding): Wording {
+  const [peers, led] = finding.designs;
+  const { peak } = peers.shape;
+  if (peak === undefined) return finding.general;
+  const runsOut = lastPoint(peers).metric(OUT_OF_TOKENS) > pointAt(peers, peak).metric(OUT_OF_TOKENS);
+  return say`The ${named(peers, 'decentralized team')} does best with about ${sizeOf(peak)}${because(finding, runsOut, 'more use up its tokens')}.${endsAhead(led, peers) && say` With ${lastPoint(led).at}, the ${named(led, 'centralized team')} is ahead.`}`;
+}
+
+export const teamSizeExamples: Example[] = defineExamples([
+  {
+    id: 'how-many',
+    listing: { chapter: 'teams', more: 8, lesson: 'more-agents' },
+    title: 'Team size, with a deadline and a budget',
+    question: 'How many agents does it take?',
+    description:
+      'Simulated LLMs share one token budget. A task has 12 steps of one second each, and a deadline.',
+    summary: 'A few agents beat the deadline. Beyond that, peers spend the budget on each other’s messages.',
+    answer: { word: wordSize, metrics: [OUT_OF_TOKENS] },
+    suggestion: 'raise Agents to 24.',
+    action: { set: { agents: 24 } },
+    labels: { [DEADLINE]: 'Deadline', [CORRECT]: 'Steps correct' },
+    runNotes: {
+      Decentralized: 'peers share the work and message each other',
+      Centralized: 'an orchestrator hands out the steps',
+      'Single agent': 'retries while its time and tokens last',
+    },
+    sliderStops: {
+      agents: [1, 2, 3, 4, 6, 8, 12, 16, 24],
+      [DEADLINE]: [4, 8, 12, 16, 24],
+      [BUDGET]: [20, 30, 60],
+    },
+    curveRanges: { [CORRECT]: [0, 100] },
+    slidersReplayFrom: 0,
+    hasRealAlternatives: true,
+    keywords: 'team size, coordination overhead, token budget, deadline, orchestrator',
+    scenario: {
+      agents: 6,
+      network: teamNetwork,
+      population: { id: 'alike', skill: 0.6, memory: 24 },
+      environment: {
+        id: 'tasks',
+        arrivals: 'one',
+        deadlineSeconds: 8,
+        shape: 'mixed',
+        steps: 12,
+        parallelShare: 1,
+        tools: 4,
+        difficulty: 0.34,
+        spread: 0.45,
+      },
+      architecture: { id: 'decentralized', ...effort },
+    },
+    label: 'Decentralized',
+    pinned: {
+      Centralized: { architecture: { id: 'centralized', ...effort } },
+      'Single agent': { agents: 1, architecture: { id: 'single', ...effort, tries: 'all' } },
+    },
+    view: {
+      main: 'stage',
+      charts: [CORRECT, 'environment.tokens'],
+      scaling: { measure: CORRECT, seeds: 20, seconds: 400 },
+      controls: ['agents', DEADLINE, BUDGET],
+      start: 160,
+      pace: 2.5,
+      duration: 400,
+      window: 0,
+      seeds: 8,
+    },
+  },
+]);
