@@ -48,10 +48,12 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     expect(signs('Finance-Agent')).toEqual([1, 1, 1, 1]);
     expect(signs('PlanCraft')).toEqual([-1, -1, -1, -1]);
   },
-  'Growing the team'({ curve }) {
-    above(curve('talk', 6), Math.max(curve('talk', 2), curve('talk', 24)) + 10);
-    between(curve('lead', 24) - curve('lead', 12), -2, 2);
-    between(curve('talk', 6, 'bell=0') - curve('alone', 1, 'bell=0'), -3, 3);
+  'Growing the team'({ scale }) {
+    above(scale(correct, 6), Math.max(scale(correct, 2), scale(correct, 24)) + 10);
+    const centralized = (agents: number) => scale(correct, agents, { pinned: 'Centralized' });
+    between(centralized(24) - centralized(12), -2, 2);
+    const set = { 'environment.deadlineSeconds': 24 };
+    between(scale(correct, 6, { set }) - scale(correct, 1, { set, pinned: 'Single agent' }), -5, 5);
   },
   async 'Size the team'({ meets, read }) {
     expect(await meets({ agents: 4 })).toEqual([false, true]);
@@ -162,9 +164,10 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     expect(read(coverage)).toBe(100);
     below(read(coverage, { pinned: 'No shortcuts', at: read(allKnow) }), 66);
   },
-  'Does gossip beat broadcast?'({ curve }) {
-    below(curve('tell', 8), curve('gossip', 8));
-    above(curve('tell', 1000), 20 * curve('gossip', 1000));
+  'Does gossip beat broadcast?'({ scale }) {
+    const broadcast = (agents: number) => scale(allKnow, agents, { pinned: 'Broadcast' });
+    below(broadcast(8), scale(allKnow, 8));
+    above(broadcast(1000), 20 * scale(allKnow, 1000));
   },
   async 'Fast and frugal'({ meets }) {
     expect(await meets({ 'protocol.fanout': 2 })).toEqual([true, false]);

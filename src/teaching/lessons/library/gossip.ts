@@ -78,12 +78,11 @@ export const gossip: BuiltInLesson = {
       },
       {
         title: 'Does gossip beat broadcast?',
-        text: 'In a broadcast, the source sends one message to each node, and nothing is wasted. With 8 nodes, that is just ahead of gossip.\n\nBut one node can send only so fast. Gossip shares the sending: with 1,000 nodes it is over 20 times faster.',
-        question: 'gossip?agents=64&side=gossip&lost=0&rate=20000',
-        views: ['run', 'curve'],
+        text: 'In a broadcast, the source sends one message to each agent, and nothing is wasted. With 8 agents, that is just ahead of gossip.\n\nBut one agent can send only so fast. Gossip shares the sending: with 1,000 agents it is over 20 times faster.',
+        ...playableExample('gossip', { views: ['scaling', 'compare', 'network'] }),
         controls: ['agents', 'network.bandwidth'],
         notes:
-          'Each point is a mean over many seeds, with a 95% confidence interval. Ask which design students would choose for a five-node cluster. Change Send rate per node to move the crossing.',
+          'Each point is a mean over many seeds, with a 95% confidence interval. Ask which design students would choose for a five-node cluster. Raise Sending limit to move the crossing.',
       },
       {
         title: 'Fast and frugal',

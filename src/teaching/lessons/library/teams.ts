@@ -1,5 +1,5 @@
 import type { BuiltInLesson } from '../lesson.ts';
-import { fromExample } from './fromExample.ts';
+import { fromExample, playableExample } from './fromExample.ts';
 
 const singleAgent = { agents: 1, architecture: { id: 'single', budget: 1000, tests: false, tries: 'once' } };
 /** Students' marks and the steps' texts depend on this task, whichever one the example opens with. */
@@ -101,10 +101,8 @@ export const teams: BuiltInLesson = {
       },
       {
         title: 'Growing the team',
-        text: 'A divisible task has 12 steps and a “Deadline” of 8 turns. The team shares one token budget and retries while it can, and in the “Decentralized” design every agent reads every other agent’s messages.',
-        question: 'how-many?agents=6&side=talk&work=1&bell=8',
-        design: 'talk',
-        views: ['curve'],
+        text: 'A divisible task has 12 steps of one second each, and a “Deadline” of 8 seconds. A team shares one token budget and retries while it can. Follow the “Decentralized” team, in which every agent reads every other agent’s messages.',
+        ...playableExample('how-many', { views: ['scaling'] }),
         controls: ['agents', 'environment.deadlineSeconds'],
         prediction: {
           prompt: 'As this team grows from 2 to 24 agents, the share of correct steps…',
@@ -114,7 +112,7 @@ export const teams: BuiltInLesson = {
             'The first few agents beat the deadline. After that, the shared budget runs out, because each new agent spends tokens on reading the task and the others’ messages.',
         },
         notes:
-          'Remove the deadline: a single agent that uses the full budget now does about as well as six. What the team bought was time. The question “How many agents does it take?” adds a centralized team, which stays within the budget and levels off.',
+          'Raise the deadline to 24 s: the single agent now does about as well as six. What the team bought was time. The centralized team stays within the budget and levels off.',
       },
       {
         title: 'Size the team',
