@@ -1,4 +1,4 @@
-/** `npm run monkey -- --seed N --steps N --minutes N`: random input on the built page in Chromium. */
+/** `npm run hunt -- monkey --seed N --steps N --minutes N`: random input on the built page in Chromium. */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';

@@ -5,7 +5,7 @@ import { expect, Lab, test, watch } from './lab.ts';
 
 test.use({ serviceWorkers: 'allow' });
 
-/** `npm run monkey -- --seed N --steps N` overrides these. */
+/** `npm run hunt -- monkey --seed N --steps N` overrides these. */
 const seed = Number(process.env.MONKEY_SEED ?? 1);
 const count = Number(process.env.MONKEY_STEPS ?? 25);
 /** Attempts to shrink a failing list of steps. */

@@ -1,4 +1,4 @@
-/** `npm run digest`: checks that Node, Chromium, Firefox and WebKit produce identical run digests. Missing browsers are listed. */
+/** `npm run hunt -- digest`: checks that Node, Chromium, Firefox and WebKit produce identical run digests. Missing browsers are listed. */
 import { browsers, withBrowser } from '../crossBrowser/browsers.mjs';
 import { compareDigests, prepareDigests } from './compare.mjs';
 

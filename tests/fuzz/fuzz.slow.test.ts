@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { trialCount } from '../helpers/sample.ts';
 import { fuzzers } from './index.ts';
 
-/** The default suite runs only a few cases per fuzzer. `npm run fuzz` runs any number. */
+/** The default suite runs only a few cases per fuzzer. `npm run hunt -- fuzz` runs any number. */
 const CASE_COUNTS = { settings: trialCount(8, 25) };
 const DEFAULT_CASE_COUNT = trialCount(40, 150);
 

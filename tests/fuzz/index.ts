@@ -6,7 +6,7 @@ import { settings } from './settings.ts';
 import { tables } from './tables.ts';
 import { recordings, texts } from './texts.ts';
 
-/** All fuzzers, by their name in `npm run fuzz -- --kind NAME`. */
+/** All fuzzers, by their name in `npm run hunt -- fuzz --kind NAME`. */
 export const fuzzers: Readonly<Record<string, Fuzzer>> = {
   links,
   scenarios,

@@ -1,6 +1,6 @@
 /**
  * The package's public type declarations. Programs depend on them, so they may only grow. After adding to them,
- * run `npm run reference`.
+ * run `npm run generate -- reference`.
  */
 import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';

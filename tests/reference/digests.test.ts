@@ -1,6 +1,6 @@
 /**
  * The digest of one short run of every module: a quick sample of what `results.slow.test.ts` stores. If a change
- * is meant to alter results, run `npm run reference` and give the reason in the commit.
+ * is meant to alter results, run `npm run generate -- reference` and give the reason in the commit.
  */
 import { expect, it } from 'vitest';
 import { everyEntry } from '../helpers/catalogEntries.ts';

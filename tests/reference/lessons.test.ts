@@ -32,7 +32,7 @@ const keyOf = (lesson: Lesson): string => JSON.stringify(identifyLesson(lesson))
 const current = builtInLessons.map(({ lesson }) => lesson).filter(({ tour }) => !tour);
 
 describe('the versions of built-in lessons that are kept for grading', () => {
-  it('include the present ones (npm run reference adds them)', async () => {
+  it('include the present ones (npm run generate -- reference adds them)', async () => {
     const kept = new Set(releasedLessons.map(keyOf));
     const added = current.filter((lesson) => !kept.has(keyOf(lesson))).map(toGraded);
     const lines = [...releasedLessons, ...added].map((lesson) => JSON.stringify(lesson));

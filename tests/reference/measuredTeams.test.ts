@@ -1,4 +1,4 @@
-/** The cards load only these summaries, and not the pairs. `npm run reference` writes them. */
+/** The cards load only these summaries, and not the pairs. `npm run generate -- reference` writes them. */
 import { groups, median } from 'd3';
 import { expect, it } from 'vitest';
 import { estimate, meanOf } from '../../src/analysis/statistics/interval.ts';

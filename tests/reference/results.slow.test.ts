@@ -1,6 +1,6 @@
 /**
  * Stored results of every module and example. A failure here means that a change alters results. If that is
- * intended, run `npm run reference` and give the reason in the commit.
+ * intended, run `npm run generate -- reference` and give the reason in the commit.
  */
 import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';

@@ -7,7 +7,7 @@ import { shrink } from './shrink.ts';
 import { parseProgress } from './sweepProgress.ts';
 import { runTrial } from './trial.ts';
 
-// Each protocol's own tests run a few swarm seeds. The full check is `npm run swarm -- --seeds 10000`.
+// Each protocol's own tests run a few swarm seeds. The full check is `npm run hunt -- swarm --seeds 10000`.
 const FAULT_KINDS = [
   'crash',
   'restart',

@@ -1,5 +1,5 @@
 /**
- * `npm run tweaks`: checks the Scaling tab of every example, as it opens, after Try and with each main control moved.
+ * `npm run hunt -- tweaks`: checks the Scaling tab of every example, as it opens, after Try and with each main control moved.
  * `-- --seed 7` draws other values, `--count 40` takes a sample, and `--print` shows the sentences.
  * Names such as `raft` or `"raft network.loss=0.2"` replace the drawn ones.
  */

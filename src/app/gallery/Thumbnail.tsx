@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import './thumbnail.css';
 
-/** Written by `npm run screenshot`. */
+/** Written by `npm run generate -- screenshot`. */
 const urls = import.meta.glob<string>('./thumbnails/*.webp', {
   eager: true,
   query: '?url',

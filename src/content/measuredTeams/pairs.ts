@@ -1,7 +1,7 @@
 /** The scores that studies published for one agent and for a team, with the same LLM on the same tasks. */
 import groups from './pairs.json' with { type: 'json' };
 
-/** The pairs of one study on one benchmark. `npm run reference` computes `means.json` and `tasks.json` from them. */
+/** The pairs of one study on one benchmark. `npm run generate -- reference` computes `means.json` and `tasks.json` from them. */
 export interface PairGroup {
   study: string;
   kind: string;

@@ -13,7 +13,7 @@ const PLATEAU_SHARE = 0.98;
 /** No run may be cut short. */
 const LIMITS = { maxEvents: 1e9, maxSeconds: 1e5 };
 
-/** The contents of `samples.json`, by system. `npm run answers -- overview` writes it. */
+/** The contents of `samples.json`, by system. `npm run generate -- answers overview` writes it. */
 export type OverviewSamples = Readonly<Record<string, readonly Sample[]>>;
 
 export interface CurvePoint {

@@ -32,7 +32,7 @@ function createScenario(i: number): JsonObject {
 
 /**
  * Repeats each scenario with the same seed, and reports the largest number of distinct fingerprints that any
- * of them produced. Browsers are compared separately, by `npm run digest`.
+ * of them produced. Browsers are compared separately, by `npm run hunt -- digest`.
  */
 export const determinismCases: Translator = ({ metric }) => {
   if (!metric.includes('distinct trajectory hashes')) return null;
@@ -51,6 +51,6 @@ export const determinismCases: Translator = ({ metric }) => {
     reps: SCENARIOS * RUNS,
     scenario: createScenario(0),
     reading:
-      'Three runs in one runtime; Chromium, Firefox, WebKitGTK and Node are compared by npm run digest',
+      'Three runs in one runtime; Chromium, Firefox, WebKitGTK and Node are compared by npm run hunt -- digest',
   };
 };

@@ -1,4 +1,4 @@
-/** The file of an example's points, which `npm run curves` computes in advance. It is only a cache. */
+/** The file of an example's points, which `npm run generate -- curves` computes in advance. It is only a cache. */
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { type StoredResult, POINT_DESIGN } from './measurement.ts';

@@ -41,7 +41,7 @@ const outcomesAt = ({ id }: { id: string }, agents: number) =>
   samples[id].find(({ at }) => at === agents)?.outcomes ?? [];
 
 describe.each(simulatedSystems)('the curve of $id', (system) => {
-  it('matches the engine (if not, run `npm run answers -- overview`)', () => {
+  it('matches the engine (if not, run `npm run generate -- answers overview`)', () => {
     const study = overviewStudy(system);
     expect(samples[system.id].map(({ at }) => at)).toEqual(study.vary.agents);
     const sizes = isFullRun ? study.vary.agents : [3, 16];

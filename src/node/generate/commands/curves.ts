@@ -1,5 +1,5 @@
 /**
- * `npm run curves -- [--all] [example…]` computes the missing and stale points and lists that ship with the examples, or with
+ * `npm run generate -- curves [--all] [example…]` computes the missing and stale points and lists that ship with the examples, or with
  * `--all` every one. The id `lessons` stands for the curves of the lessons' steps.
  */
 import { parseArgs } from 'node:util';

@@ -1,5 +1,5 @@
 /**
- * `npm run headlines -- [example…] [--set path=value]… [--try] [--this-run]` prints the examples' headlines.
+ * `npm run generate -- headlines [example…] [--set path=value]… [--try] [--this-run]` prints the examples' headlines.
  * `--write` ships those of the defaults.
  */
 import { parseArgs } from 'node:util';

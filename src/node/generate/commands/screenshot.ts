@@ -1,5 +1,5 @@
 /**
- * `npm run screenshot` retakes the thumbnails, the start page's still and the manual's pictures from the built page.
+ * `npm run generate -- screenshot` retakes the thumbnails, the start page's still and the manual's pictures from the built page.
  * `-- NAME...` retakes some: an example's id, a picture's name, "thumbnails" or "manual".
  * `-- modules [NAME...]` takes a contact sheet of the modules' demos instead: see `../screenshots/modules.ts`.
  */

@@ -1,7 +1,7 @@
 import { writeFile } from 'node:fs/promises';
 import type { Page } from 'playwright';
 
-/** One named job of `npm run screenshot`. */
+/** One named job of `npm run generate -- screenshot`. */
 export interface Shot {
   name: string;
   group: 'thumbnails' | 'manual' | 'modules';

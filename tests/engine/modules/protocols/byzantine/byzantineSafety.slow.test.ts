@@ -18,7 +18,7 @@ import { randomScenario } from '../../../../swarm/randomScenario.ts';
 import { runTrial } from '../../../../swarm/trial.ts';
 import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
-/** Only a few seeds run here. `npm run swarm` runs more. */
+/** Only a few seeds run here. `npm run hunt -- swarm` runs more. */
 const SEEDS = trialCount(15, 40);
 const MAX_MUTANT_SEEDS = 100;
 

@@ -9,7 +9,7 @@ import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 const profile = findProfile('raft');
 const SEEDS = trialCount(20, 60);
-/** Mutants that need more seeds are left to `npm run swarm -- --mutants`. */
+/** Mutants that need more seeds are left to `npm run hunt -- swarm --mutants`. */
 const MAX_MUTANT_SEEDS = 100;
 
 describe('Raft under random crashes, partitions, loss, duplication, reordering and skew', () => {
