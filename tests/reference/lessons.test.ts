@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { identifyLesson } from '../../src/app/lessons/store/resultFile.ts';
+import { identifyLesson } from '../../src/app/lessons/store/identity.ts';
 import type { Lesson, Step } from '../../src/teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
 import { releasedLessons } from '../../src/teaching/lessons/released.ts';

@@ -1,24 +1,30 @@
 import { type ReactNode, useState } from 'react';
-import { type Lesson, MAX_TITLE_LENGTH } from '../../teaching/lessons/lesson.ts';
+import { MAX_TITLE_LENGTH } from '../../teaching/lessons/lesson.ts';
 import { PROGRAM_ID } from '../../engine/contract/program.ts';
-import { downloadFile } from '../common/download.ts';
+import { downloadFile, fileNameOf } from '../common/download.ts';
 import { draftStore, EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
+import { identifyLesson } from './store/identity.ts';
+import type { Progress } from './store/progress.ts';
 import { encodeResultFile } from './store/resultFile.ts';
-import type { Work } from './store/work.ts';
+import {
+  currentLearner,
+  currentProgress,
+  type OpenedLesson,
+  updateProgress,
+} from './store/storedProgress.ts';
+import { type Work, workOf } from './store/work.ts';
 
-const MAX_FILE_NAME_LENGTH = 80;
-
-interface HandInProps {
-  lesson: Lesson;
-  /** The lesson's key in the stored progress. */
-  progressKey: string;
-  work: Work;
+interface HandInProps extends OpenedLesson {
+  progress: Progress;
+  /** Says whose answers they are. */
+  children: ReactNode;
 }
 
-/** Adds the latest code of each exercise that has no passing program. */
-function withDrafts({ progressKey, work }: HandInProps): Work {
-  const steps = work.steps.map((step, index) => {
-    const draft = draftStore.getState().get(`${EXERCISE_PREFIX}${progressKey}-${index}`);
+/** The current learner's work, with the latest code of each exercise that has no passing program. */
+function collectWork({ progressKey, lesson }: OpenedLesson): Work {
+  const work = workOf(lesson, currentProgress(progressKey));
+  const steps = work.steps.map((step) => {
+    const draft = draftStore.getState().get(`${EXERCISE_PREFIX}${currentLearner(progressKey)}-${step.id}`);
     return draft && !step.program ? { ...step, program: { id: PROGRAM_ID, source: draft.source } } : step;
   });
   return { ...work, steps };
@@ -26,19 +32,20 @@ function withDrafts({ progressKey, work }: HandInProps): Work {
 
 /** Saves the reader's results as a file for the teacher. */
 export function HandIn(props: HandInProps): ReactNode {
-  const { lesson } = props;
-  const [name, setName] = useState('');
+  const { lesson, progress, children } = props;
+  const [name, setName] = useState(progress.name ?? '');
   function save(): void {
-    const words = `${name} ${lesson.title}`.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? [];
+    updateProgress(props, () => ({ name: name.trim() }));
     downloadFile(
-      `${words.join('-').slice(0, MAX_FILE_NAME_LENGTH)}.result.json`,
+      `${fileNameOf(`${name} ${lesson.title}`)}.result.json`,
       'application/json',
-      encodeResultFile(name, lesson, withDrafts(props)),
+      encodeResultFile(name, identifyLesson(lesson), collectWork(props)),
     );
   }
   return (
     <section aria-label="Hand in">
       <h2>Hand in</h2>
+      {children}
       <form
         className="share-row"
         onSubmit={(event) => {
@@ -63,7 +70,8 @@ export function HandIn(props: HandInProps): ReactNode {
       </form>
       <p className="muted">
         The file holds your name, your first answer to each prediction, your attempts and code, and any use of
-        Show a solution or Start over. Nothing is uploaded: send it to your teacher yourself.
+        Hint, Show a solution or Start over. It also has a random id for this browser, and how many people had
+        begun the lesson in it. Nothing is uploaded: send it to your teacher yourself.
       </p>
     </section>
   );

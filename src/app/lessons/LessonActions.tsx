@@ -2,8 +2,7 @@ import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { type Lesson, notesLabel, toStudentCopy } from '../../teaching/lessons/lesson.ts';
 import { editorLink, lessonLink, packLesson, toStudentId } from '../../teaching/lessons/links.ts';
-import { draftOf } from './store/drafts.ts';
-import { findSourceDraft } from './store/openLesson.ts';
+import { draftForEditing, handOut } from './store/drafts.ts';
 import { siteUrl } from '../common/siteUrl.ts';
 import { MAX_QR_LENGTH } from '../share/store/links.ts';
 import { presentingStore, startPresenting } from '../common/store/presentation.ts';
@@ -23,7 +22,9 @@ interface LessonActionsProps {
 function qrTarget({ id, lesson, step }: LessonActionsProps): QrTarget {
   const url = `${siteUrl()}#${lessonLink(toStudentId(id, lesson), step)}`;
   if (url.length <= MAX_QR_LENGTH || step === undefined) return { url };
-  const excerpt = packLesson(toStudentCopy({ title: lesson.title, steps: [lesson.steps[step - 1]] }));
+  const excerpt = packLesson(
+    toStudentCopy({ id: lesson.id, title: lesson.title, steps: [lesson.steps[step - 1]] }),
+  );
   const excerptUrl = `${siteUrl()}#${lessonLink(excerpt)}`;
   if (excerptUrl.length > MAX_QR_LENGTH) return { url };
   return {
@@ -37,7 +38,16 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
   const { id, lesson } = props;
   const isPresenting = useStore(presentingStore);
   const [isSharing, setSharing] = useState(false);
-  const edit = (): void => navigate(editorLink(findSourceDraft(id, lesson.title) ?? draftOf(lesson)));
+  const edit = (): void => navigate(editorLink(draftForEditing(id, lesson)));
+  function share(): void {
+    handOut(lesson);
+    setSharing(true);
+  }
+  // A presentation offers the lesson's QR code.
+  function present(): void {
+    handOut(lesson);
+    startPresenting();
+  }
   if (isPresenting) return <PresenterTools qrTarget={() => qrTarget(props)} />;
   return (
     <>
@@ -47,8 +57,8 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
           <MenuItem label="Edit" help="Edit this lesson" keywords="lesson" onSelect={edit} />
         </MainMenuItems>
       )}
-      <HeaderAction label="Share" onSelect={() => setSharing(true)} />
-      <HeaderAction label="Present" onSelect={startPresenting} />
+      <HeaderAction label="Share" onSelect={share} />
+      <HeaderAction label="Present" onSelect={present} />
       {isSharing && <ShareLesson {...props} onClose={() => setSharing(false)} />}
     </>
   );

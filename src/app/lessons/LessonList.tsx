@@ -1,3 +1,4 @@
+import { sort } from 'd3';
 import { Check, Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
@@ -6,18 +7,24 @@ import { type BuiltInLesson, notesLabel } from '../../teaching/lessons/lesson.ts
 import { listedLessons } from '../../teaching/lessons/library/index.ts';
 import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
-import { deleteDraft, draftOf, draftStore, emptyLesson } from './store/drafts.ts';
+import { createDraft, emptyLesson, lessonWork, listDrafts } from './store/drafts.ts';
 import { packLessonFile } from './store/openLesson.ts';
-import { progressStore } from './store/storedProgress.ts';
+import { currentProgress, progressWork } from './store/storedProgress.ts';
+import { useProgress } from './useSitting.ts';
 import { openOwnFiles } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
 import { formatCount } from '../common/format.ts';
 import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 
+function isUnderWay({ id, lesson }: BuiltInLesson): boolean {
+  const { step } = currentProgress(id);
+  return step > 0 && step < lesson.steps.length;
+}
+
 function LessonCard({ id, lesson }: BuiltInLesson): ReactNode {
   const { title, goal, minutes, steps } = lesson;
-  const step = useStore(progressStore, (all) => all.get(id)?.step ?? 0);
+  const { step } = useProgress(id);
   const isFinished = step >= steps.length;
   const { chapter, picture } = describeLesson(id);
   const progress =
@@ -46,40 +53,50 @@ function LessonCard({ id, lesson }: BuiltInLesson): ReactNode {
   );
 }
 
-function Drafts(): ReactNode {
-  const drafts = useStore(draftStore);
-  if (drafts.size === 0)
-    return (
-      <p className="muted">
-        To make your own, press Add to lesson in the Playground or in a question, or open a lesson and press
-        Edit.
-      </p>
-    );
+/** The user's drafts, and the lessons that they have begun. */
+function OwnLessons(): ReactNode {
+  const drafts = listDrafts(useStore(lessonWork.store));
+  const begun = [...useStore(progressWork.store).values()].flatMap((progress) => {
+    const { opened } = progress;
+    const isListed = opened && currentProgress(opened.progressKey) === progress;
+    const isPreview = drafts.some(([, { lesson }]) => lesson.id === opened?.progressKey);
+    const isBuiltIn = listedLessons.some(({ id }) => id === opened?.progressKey);
+    return isListed && !isPreview && !isBuiltIn ? opened : [];
+  });
+  if (drafts.length + begun.length === 0) return null;
   return (
-    <ul className="lesson-cards" aria-label="Your drafts">
-      {[...drafts].map(([id, draft]) => (
+    <ul className="lesson-cards" aria-label="Your lessons">
+      {drafts.map(([id, { lesson }]) => (
         <li key={id} className="lesson-card">
           <h2>
-            <a href={`#${editorLink(id)}`}>{draft.title || 'Untitled'}</a>
+            <a href={`#${editorLink(id)}`}>{lesson.title || 'Untitled'}</a>
           </h2>
           <p className="lesson-card-footer muted">
-            Your draft · {formatCount(draft.steps.length, 'step')}
+            Your draft · {formatCount(lesson.steps.length, 'step')}
             <button
               type="button"
               className="icon-button"
-              aria-label={`Delete ${draft.title}`}
-              onClick={() => deleteDraft(id, draft)}
+              aria-label={`Delete ${lesson.title}`}
+              onClick={() => lessonWork.remove(id)}
             >
               <Trash2 />
             </button>
           </p>
         </li>
       ))}
+      {begun.map(({ id, progressKey, identity }) => (
+        <li key={progressKey} className="lesson-card">
+          <h2>
+            <a href={`#${lessonLink(id)}`}>{identity.title}</a>
+          </h2>
+          <p className="lesson-card-footer muted">Begun in this browser</p>
+        </li>
+      ))}
     </ul>
   );
 }
 
-/** The Lessons section's front page: the built-in lessons and the user's drafts. `problem` is shown as an error. */
+/** The Lessons section's front page: the user's own lessons, then the built-in ones. `problem` is shown as an error. */
 export function LessonList({ problem }: { problem?: string }): ReactNode {
   const [error, setError] = useState(problem);
   const fileInput = useRef<HTMLInputElement>(null);
@@ -103,7 +120,7 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
             Predict what a system will do, watch it run, then solve a challenge that the simulation checks.
           </p>
         </div>
-        <a className="button primary" href={`#${lessonLink(TOUR_ID, 1)}`}>
+        <a className="button primary" href={`#${lessonLink(TOUR_ID)}`}>
           Take the tour
         </a>
         <a className="button" href={`#${lessonLink(RESULTS_ID)}`}>
@@ -112,7 +129,11 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
         <button type="button" className="button" onClick={() => fileInput.current?.click()}>
           Open lesson file
         </button>
-        <button type="button" className="button" onClick={() => navigate(editorLink(draftOf(emptyLesson)))}>
+        <button
+          type="button"
+          className="button"
+          onClick={() => navigate(editorLink(createDraft(emptyLesson)))}
+        >
           New lesson
         </button>
         <input ref={fileInput} type="file" hidden onChange={(event) => openFile(event.target.files?.[0])} />
@@ -122,12 +143,12 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
           {error}
         </p>
       )}
+      <OwnLessons />
       <ol className="lesson-cards" aria-label="Lessons">
-        {listedLessons.map((entry) => (
+        {sort(listedLessons, (entry) => !isUnderWay(entry)).map((entry) => (
           <LessonCard key={entry.id} {...entry} />
         ))}
       </ol>
-      <Drafts />
     </div>
   );
 }

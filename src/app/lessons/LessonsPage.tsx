@@ -18,18 +18,19 @@ const loadEditor = async () => (await import('./editor/LessonEditor.tsx')).Lesso
 const loadResults = async () => (await import('./results/ResultsPage.tsx')).ResultsPage;
 
 function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
-  const { value: lesson, error } = useAsync(id, () => openLesson(id));
+  const { value: opened, error } = useAsync(id, () => openLesson(id));
   if (error !== undefined) return <LessonList problem={`The lesson could not be opened. ${error}`} />;
-  if (!lesson)
+  if (!opened)
     return (
       <p className="lesson-page muted" role="status">
         Loading…
       </p>
     );
+  const { lesson } = opened;
   return page === 'notes' && lesson.teacherNotes !== false ? (
     <TeacherNotes id={id} lesson={lesson} />
   ) : (
-    <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ id, lesson, page }} />
+    <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ ...opened, page }} />
   );
 }
 

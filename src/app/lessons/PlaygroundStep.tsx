@@ -8,7 +8,8 @@ import {
 } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
-import { type CheckedAttempt, readAttempts, withAttempt } from './store/attempts.ts';
+import { type CheckedAttempt, readAttempts } from './store/attempts.ts';
+import type { ChallengeResult } from './store/challenge.ts';
 import { isResultMeasured } from './store/verdict.ts';
 import type { WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
@@ -28,7 +29,7 @@ import { type Host } from '../playground/host.ts';
 interface PlaygroundStepProps {
   controller: PlaygroundController;
   step: Step;
-  /** Identifies the lesson and the step. */
+  /** Identifies the learner and the step. */
   stepId: string;
   document: PlaygroundDocument;
   /** True until the step's prediction is answered. */
@@ -36,7 +37,7 @@ interface PlaygroundStepProps {
   /** True from the answer until the reader is told the verdict. A change could contradict it, so none is allowed. */
   isWaiting: boolean;
   attempts?: readonly CheckedAttempt[];
-  onAttempts(attempts: readonly CheckedAttempt[]): void;
+  onChecked(settings: string, result: ChallengeResult): void;
   wasSolved: boolean;
   ownSolution?: RunSpec;
   onSolved(run: RunSpec): void;
@@ -94,11 +95,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const { controller, step, document, isConcealed, wasSolved, onSolved, onWork, children } = props;
   const isLocked = isConcealed || props.isWaiting;
   const attempts = step.challenge ? readAttempts(props.attempts, step.challenge) : [];
-  const challengeState = useChallenge(controller, step, document, {
-    onSolved,
-    onWork,
-    onChecked: (settings, result) => props.onAttempts(withAttempt(attempts, settings, result)),
-  });
+  const challengeState = useChallenge(controller, step, document, props);
   // Opens the step's run, and runs again when the prediction is answered.
   const { value: isOpen, error } = useAsync(String(isConcealed), async () => {
     // A reveal plays on from the moment at which the prediction was asked.

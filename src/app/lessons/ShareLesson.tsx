@@ -1,14 +1,15 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import { type Lesson, toStudentCopy } from '../../teaching/lessons/lesson.ts';
 import { encodeLessonFile, lessonLink, PACKED_PREFIX, toStudentId } from '../../teaching/lessons/links.ts';
-import { fileNameOf } from '../share/store/links.ts';
 import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';
 import { Dialog } from '../common/Dialog.tsx';
-import { downloadFile } from '../common/download.ts';
+import { downloadFile, fileNameOf } from '../common/download.ts';
 
-export const saveLesson = (lesson: Lesson): void =>
-  downloadFile(fileNameOf(lesson.title, 'lesson.json'), 'application/json', encodeLessonFile(lesson));
+export function saveLesson(lesson: Lesson): void {
+  const extension = lesson.teacherNotes === false ? '.student.lesson.json' : '.lesson.json';
+  downloadFile(fileNameOf(lesson.title) + extension, 'application/json', encodeLessonFile(lesson));
+}
 
 interface ShareLessonProps {
   id: string;

@@ -14,8 +14,8 @@ interface StepTextProps {
   answer: number | undefined;
   /** What to watch until the verdict is due. Absent once it is. */
   waitingText?: string;
-  /** Offers the answer without a choice, where Next does not. */
-  offersReveal?: boolean;
+  /** Next gives the answer without a choice, so the text needs no button for that. */
+  revealsOnNext?: boolean;
   onAnswer(answer: number | undefined): void;
   onSkip(): void;
 }
@@ -71,7 +71,7 @@ export function StepText({
   goal,
   answer,
   waitingText,
-  offersReveal,
+  revealsOnNext,
   onAnswer,
   onSkip,
 }: StepTextProps): ReactNode {
@@ -113,7 +113,12 @@ export function StepText({
               </button>
             ))
           )}
-          {!isAnswered && offersReveal && (
+          {!isAnswered && revealsOnNext && (
+            <p className="muted" role="status">
+              <small>Reveal earns no mark.</small>
+            </p>
+          )}
+          {!isAnswered && !revealsOnNext && (
             <p className="muted">
               <button type="button" className="link" onClick={() => onAnswer(SKIPPED)}>
                 Reveal without answering

@@ -2,8 +2,6 @@ import type { ReactNode } from 'react';
 import type { Lesson } from '../../teaching/lessons/lesson.ts';
 import { listedLessons } from '../../teaching/lessons/library/index.ts';
 import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../teaching/lessons/links.ts';
-import type { Progress } from './store/progress.ts';
-import { describeScore } from './store/score.ts';
 import { listLessonExamples } from '../../teaching/gallery/chapters.ts';
 import { EntryLinks } from '../gallery/EntryLinks.tsx';
 import { PageHeading } from './PageHeading.tsx';
@@ -12,21 +10,21 @@ import { Sources } from './Sources.tsx';
 interface SummaryProps {
   id: string;
   lesson: Lesson;
-  progress: Progress;
+  score: string;
   onRestart(): void;
   /** The form for handing in. */
   children?: ReactNode;
 }
 
 /** The last page of a lesson. */
-export function Summary({ id, lesson, progress, onRestart, children }: SummaryProps): ReactNode {
+export function Summary({ id, lesson, score, onRestart, children }: SummaryProps): ReactNode {
   const position = listedLessons.findIndex((entry) => entry.id === originalId(id));
   const next = position >= 0 ? listedLessons.at(position + 1) : undefined;
   return (
     <div className="lesson-page lesson-document lesson-summary">
       <PageHeading>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</PageHeading>
       <p className="lesson-text lesson-takeaway">{lesson.takeaway}</p>
-      <p>{describeScore(lesson, progress)}</p>
+      <p>{score}</p>
       <div className="share-row">
         {next && (
           <a

@@ -1,10 +1,9 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
-import type { Lesson } from '../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../teaching/lessons/links.ts';
 import { type Direction, listenToClicker } from '../common/store/clicker.ts';
 import { showNotice } from '../common/store/notices.ts';
 import { navigate, replaceHash } from '../common/store/route.ts';
-import { progressStore, updateProgress } from './store/storedProgress.ts';
+import { currentProgress, type OpenedLesson, updateProgress } from './store/storedProgress.ts';
 
 /** Moves between steps with a clicker or the arrow keys. */
 export function useClicker(onPrevious: () => void, onNext: () => void): void {
@@ -13,21 +12,22 @@ export function useClicker(onPrevious: () => void, onNext: () => void): void {
   useLayoutEffect(() => listenToClicker((direction) => move(direction), { withArrows: true }), []);
 }
 
-export interface PlayerProps {
-  id: string;
-  lesson: Lesson;
+export interface PlayerProps extends OpenedLesson {
   /** A step number or "summary". Without one the lesson resumes. */
   page?: string;
 }
 
 /** The index of the page on screen, kept in the URL and in the reader's progress. The summary follows the last step. */
-export function usePosition(
-  { id, lesson: { steps, tour }, page }: PlayerProps,
-  storageKey: string,
-): [number, (index: number) => void] {
+export function usePosition({
+  id,
+  progressKey,
+  lesson,
+  page,
+}: PlayerProps): [number, (index: number) => void] {
+  const { steps, tour } = lesson;
   const numbers = steps.map((_, index) => index + 1);
   const pages = tour ? numbers : [...numbers, 'summary' as const];
-  const [saved] = useState(() => progressStore.getState().get(storageKey)?.step ?? 0);
+  const [saved] = useState(() => currentProgress(progressKey).step);
   const namedIndex = pages.findIndex((name) => String(name) === page);
   const isNamed = namedIndex >= 0;
   // A finished lesson starts again.
@@ -36,7 +36,10 @@ export function usePosition(
   const link = lessonLink(id, pages[index]);
   // A tour has no summary, and is finished on its last step.
   const reached = index === pages.length - 1 ? steps.length : index;
-  useEffect(() => updateProgress(storageKey, () => ({ step: reached })), [storageKey, reached]);
+  useEffect(() => {
+    if (currentProgress(progressKey).step !== reached)
+      updateProgress({ id, progressKey, lesson }, () => ({ step: reached }));
+  }, [id, progressKey, lesson, reached]);
   useEffect(() => {
     if (isNamed) return;
     replaceHash(link);

@@ -56,7 +56,7 @@ function Overview({ initial }: { initial: OverviewSettings }): ReactNode {
             How far can you trust this?
           </button>
           <a href={`#${YOUR_SYSTEM_LINK}`}>Ask about your own system</a>
-          <a href={`#${lessonLink(TOUR_ID, 1)}`}>
+          <a href={`#${lessonLink(TOUR_ID)}`}>
             Take the tour <ArrowRight />
           </a>
         </div>

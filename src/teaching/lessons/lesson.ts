@@ -32,6 +32,8 @@ export const setupPictures = ['network', 'environment', 'stage', 'compare'] as c
 
 /** A multiple-choice question. The run waits for the answer, and the verdict waits for the run. */
 export interface Prediction {
+  /** Stays while it is the same question, so that its answers do too. Default: a hash of its words. */
+  id?: string;
   prompt: string;
   options: readonly string[];
   /** Index of the correct option. */
@@ -129,6 +131,8 @@ export interface RealFinding {
 }
 
 export interface Step extends Stage {
+  /** Default: its index. */
+  id?: string;
   title: string;
   /** In a tour, starts a chapter of this name. */
   chapter?: string;
@@ -151,6 +155,10 @@ export interface Step extends Stage {
 
 /** All text is plain text. */
 export interface Lesson {
+  /** The same in every version and copy. Default: a hash of its title and tasks. */
+  id?: string;
+  /** Counts the edits, which tells the newest of its versions. */
+  revision?: number;
   title: string;
   goal?: string;
   minutes?: number;
@@ -182,6 +190,8 @@ export interface BuiltInLesson {
 export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Lesson {
   return { ...lesson, teacherNotes: false, steps: steps.map(({ notes: _stepNotes, ...step }) => step) };
 }
+
+export const stepIdOf = ({ id }: Pick<Step, 'id'>, index: number): string => id ?? String(index);
 
 export const notesLabel = ({ tour }: Lesson): string => (tour ? 'Speaker’s notes' : 'Teacher’s notes');
 

@@ -17,7 +17,15 @@ import { normalizeScenario } from '../../input/scenario.ts';
 import { metricsOf } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import { questionEntries } from '../../content/questions/index.ts';
-import { actionLabels, type Challenge, type Lesson, sliderOf, type Solution, type Step } from './lesson.ts';
+import {
+  actionLabels,
+  type Challenge,
+  type Lesson,
+  sliderOf,
+  type Solution,
+  type Step,
+  stepIdOf,
+} from './lesson.ts';
 import { PACKED_PREFIX, type WrittenLesson } from './links.ts';
 import { findQuestion } from '../../document/links/questionLookup.ts';
 import { questionControls, questionViews } from './questionControls.ts';
@@ -234,10 +242,14 @@ function describeNamed(lesson: Lesson, written: readonly WrittenStep[]): LoadedL
 export function loadLesson(json: unknown): LoadedLesson {
   const { models: revision = 1, ...fields } = readLessonFields(json);
   const notices: string[] = [];
+  const stepIds = new Set<string>();
   const steps = fields.steps.map((written, index) => {
     const name = `Step ${index + 1}`;
     return withContext(name, () => {
       const step = readStepFields(written);
+      const id = stepIdOf(step, index);
+      if (stepIds.has(id)) throw invalidField('id', step.id, 'an id that no other step has');
+      stepIds.add(id);
       if (fields.tour) checkTourStep(step);
       const report = (notice: string): void => void notices.push(`${name}: ${notice}`);
       const warn = fields.teacherNotes === false ? () => {} : report;

@@ -94,6 +94,7 @@ function checkOptions(path: string, options: readonly string[]): void {
 
 function checkPrediction(json: unknown): void {
   const { options, answer } = readObject<Prediction>(json, 'prediction', {
+    id: optional(title),
     prompt: title,
     options: list(2, MAX_OPTIONS, 'options'),
     answer: wholeNumber,
@@ -210,6 +211,7 @@ export function checkTourStep(step: WrittenStep): void {
 
 export function readStepFields(json: unknown): WrittenStep {
   const step = readFields<WrittenStep>(requireObject(json, 'step'), '', {
+    id: optional(title),
     title,
     chapter: optional(title),
     text: prose,
@@ -256,6 +258,8 @@ export function readLessonFields(json: unknown): Omit<Lesson, 'steps'> & { steps
   if (version !== LESSON_VERSION)
     throw invalidField('version', version, `${LESSON_VERSION} (the lesson may need a newer release)`);
   const lesson = readFields<Lesson>(fields, '', {
+    id: optional(title),
+    revision: optional(wholeNumber),
     title,
     goal: prose,
     minutes: optional(positive),

@@ -7,19 +7,21 @@ stubBrowser();
 const { addResultFiles, cancelVerifying, classStore, closeResults, listUnverified, verifyAll } = await import(
   '../../../src/app/lessons/results/store/classResults.ts'
 );
-const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
+const { encodeResultFile, readResult } = await import('../../../src/app/lessons/store/resultFile.ts');
+const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
+const { buildRoster } = await import('../../../src/app/lessons/results/store/roster.ts');
 const { builtInLessons } = await import('../../../src/teaching/lessons/library/index.ts');
 
 /** Three students claim a challenge and an exercise, without solutions. The first two hand in the same work. */
 function openClass(): void {
-  const lesson = partial<Lesson>({ steps: [{}, { challenge: {} }, { exercise: {} }, { challenge: {} }] });
+  const task = { challenge: { goals: [] } };
+  const lesson = partial<Lesson>({ title: 'Homework', steps: [{}, task, { exercise: {} }, task] });
   const steps = [{ isSolved: true }, { isSolved: true }, { isSolved: true }, {}];
-  const students = [1, 1, 2].map((models) => ({
-    lesson,
-    solvedSteps: lesson.steps,
-    result: { models, steps },
-  }));
-  classStore.setState(partial<ReturnType<typeof classStore.getState>>({ roster: { lesson, students } }));
+  const files = [1, 1, 2].map((models, index) => {
+    const text = encodeResultFile(`Student ${index}`, identifyLesson(lesson), { steps, restarts: 0, models });
+    return { fileName: '', result: readResult(JSON.parse(text)) };
+  });
+  classStore.setState({ roster: buildRoster(files, [lesson]) });
 }
 
 afterEach(closeResults);
@@ -52,11 +54,11 @@ it.each([
   expect(classStore.getState().verifications.size).toBe(0);
 });
 
-it('adds files to the class, and keeps verifications while the lesson is the same', async () => {
+it('adds files to the class, and keeps verifications', async () => {
   const [{ lesson }] = builtInLessons.filter(({ id }) => id === 'more-agents');
   const steps = lesson.steps.map(({ challenge }) => (challenge ? { isSolved: true as const } : {}));
-  const fileOf = (name: string) => new File([encodeResultFile(name, lesson, { steps, restarts: 0 })], name);
-  classStore.setState({ verifications: new Map([['other lesson', { outcome: 'verified' }]]) });
+  const fileOf = (name: string) =>
+    new File([encodeResultFile(name, identifyLesson(lesson), { steps, restarts: 0 })], name);
   await addResultFiles([fileOf('B'), new File([], 'empty')]);
   await settle();
   const { verifications } = classStore.getState();
@@ -71,4 +73,12 @@ it('adds files to the class, and keeps verifications while the lesson is the sam
   });
   closeResults();
   expect(classStore.getState().files).toEqual([]);
+});
+
+it('asks before a reload discards the files', async () => {
+  const isUnloaded = (): boolean => window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  expect(isUnloaded()).toBe(true);
+  const identity = identifyLesson({ title: 'Unknown', steps: [] });
+  await addResultFiles([new File([encodeResultFile('A', identity, { steps: [], restarts: 0 })], 'a.json')]);
+  expect(isUnloaded()).toBe(false);
 });

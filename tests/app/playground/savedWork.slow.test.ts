@@ -36,9 +36,10 @@ const { openLink } = await import('../../../src/app/playground/files/store/editi
 const { openFile } = await import('../../../src/app/playground/files/store/importing.ts');
 const { currentSettings } = await import('../../../src/app/playground/store/state.ts');
 const { openLesson } = await import('../../../src/app/lessons/store/openLesson.ts');
-const { progressKey } = await import('../../../src/app/lessons/store/progress.ts');
-const { progressStore } = await import('../../../src/app/lessons/store/storedProgress.ts');
-const { encodeResultFile, identifyLesson } = await import('../../../src/app/lessons/store/resultFile.ts');
+const { currentProgress } = await import('../../../src/app/lessons/store/storedProgress.ts');
+const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
+const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
+const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
 const { workOf } = await import('../../../src/app/lessons/store/work.ts');
 const { classStore, closeResults } = await import('../../../src/app/lessons/results/store/classResults.ts');
 
@@ -73,7 +74,7 @@ async function expectReopened(document: PlaygroundDocument): Promise<void> {
 async function dropLesson(text: string) {
   await routeFiles([new File([text], 'saved.lesson.json')]);
   const [, id] = location.hash.split('/');
-  return { id, lesson: await openLesson(id) };
+  return openLesson(id);
 }
 
 describe('saved and dropped again', () => {
@@ -138,7 +139,7 @@ describe('homework of release 0.7 on examples that have changed since', () => {
     const { students, problems } = classStore.getState().roster;
     closeResults();
     expect(problems).toEqual([]);
-    return students[0].solvedSteps[1].playground?.scenario.agents;
+    return students[0].marks[1].task?.step.playground?.scenario.agents;
   }
 
   it('is graded against the scenario that the student had', async () =>
@@ -146,13 +147,16 @@ describe('homework of release 0.7 on examples that have changed since', () => {
 
   it('runs the present examples, and keeps its progress and the scenario of its solution', async () => {
     for (const [key, json] of Object.entries(JSON.parse(read('storage')))) writeInOtherTab(key, json);
-    const { id, lesson } = await dropLesson(lessonText);
+    await adoptFormerRecords();
+    const { progressKey, lesson } = await dropLesson(lessonText);
     const present = examples.find((example) => example.id === 'recommenders');
     expect(lesson.steps[1].playground).toEqual(present?.document);
     expect(identifyLesson(lesson).runs).not.toBe(JSON.parse(read('week-seven.result')).lesson.runs);
 
-    const progress = progressStore.getState().get(progressKey(id)) ?? expect.unreachable('No progress.');
+    const progress = currentProgress(progressKey);
     expect(progress).toMatchObject({ step: 1, solved: { 1: true } });
-    expect(await agentsWhenGraded(encodeResultFile('Student 2', lesson, workOf(lesson, progress)))).toBe(24);
+    expect(
+      await agentsWhenGraded(encodeResultFile('Student 2', identifyLesson(lesson), workOf(lesson, progress))),
+    ).toBe(24);
   });
 });

@@ -67,7 +67,7 @@ test('Next forfeits no prediction, and neither a hint nor a Check that was left 
   await app.input('Your name').fill('Student 1');
   await expect(async () => {
     const { steps } = JSON.parse(readFileSync(await app.save('Download result file'), 'utf8'));
-    expect(steps.slice(0, 2)).toEqual([{}, { answer: -1 }]);
+    expect([steps[0].answer, steps[1].answer]).toEqual([undefined, -1]);
     expect(steps[4]).toMatchObject({ sawHint: true, attempts: [{ number: 1 }] });
   }).toPass();
 });

@@ -97,7 +97,7 @@ test.describe('on a first visit', () => {
     await playground.open(links.long.slice(1));
     await expect(playground.view.getByRole('img', { name: /150 agents/ })).toBeVisible();
     await page.getByRole('link', { name: 'Lessons', exact: true }).click();
-    await expect(page.getByRole('list', { name: 'Your drafts' })).toContainText('Spreading news');
+    await expect(page.getByRole('list', { name: 'Your lessons' })).toContainText('Spreading news');
     await expect(page.getByText('Continue at step 3')).toBeVisible();
   });
 });

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { omitDefaultDisplay } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
@@ -40,7 +40,7 @@ it('a document that only names an example gets its settings, and its own setting
 it('an older lesson keeps the key of its progress', () => {
   const named = { ...runs, example };
   const [opened, stored] = [loadJson(named), readDocument(named)].map(({ document }) =>
-    progressKey(packLesson(lessonWith(document))),
+    formerProgressKey(packLesson(lessonWith(document))),
   );
   expect(opened).toBe(stored);
 });

@@ -1,11 +1,7 @@
 /** Grades a released result file as the class results do. */
 import { csvParse } from 'd3';
 import { expect } from 'vitest';
-import {
-  solutionKey,
-  toGradebook,
-  type Verification,
-} from '../../../src/app/lessons/results/store/grades.ts';
+import { toGradebook, type Verification } from '../../../src/app/lessons/results/store/grades.ts';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
 import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
 import { checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
@@ -30,13 +26,11 @@ export async function gradeResult(fileName: string, json: unknown, known: readon
   expect(problems).toEqual([]);
   const verifications = new Map<string, Verification>();
   const { signal } = new AbortController();
-  for (const [index, work] of result.steps.entries()) {
-    if (!work.isSolved) continue;
-    const step = students[0].solvedSteps[index];
-    verifications.set(
-      solutionKey(result, index),
-      await verifySolution(step, work, result.models, runners, signal),
-    );
-  }
+  for (const { work, task } of students[0].marks)
+    if (task && work.isSolved)
+      verifications.set(
+        task.solutionKey,
+        await verifySolution(task.step, work, result.models, runners, signal),
+      );
   return csvParse(encodeCsv(toGradebook(lesson!, students, verifications)))[0];
 }

@@ -1,7 +1,7 @@
 /** What release 0.11 added must still be accepted. Its files are frozen in corpus/release-0.11. */
 import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
@@ -96,6 +96,8 @@ describe('lessons', () => {
 
   it.each(['learning', 'homework'])('the stored progress of %s is found from its link', (name) => {
     const { link, local } = storage[name];
-    expect(Object.keys(local)).toContain(`murmuration.lesson-progress.${progressKey(link.split('/')[1])}`);
+    expect(Object.keys(local)).toContain(
+      `murmuration.lesson-progress.${formerProgressKey(link.split('/')[1])}`,
+    );
   });
 });

@@ -1,7 +1,8 @@
 /** What release 0.13 added must keep its meaning. Its files are frozen in corpus/release-0.13. */
 import { csvParse } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { identifyLesson } from '../../../src/app/lessons/store/identity.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
 import { workOf } from '../../../src/app/lessons/store/work.ts';
 import { mapTable } from '../../../src/app/views/sweep/draw/table.ts';
@@ -190,8 +191,10 @@ describe.each(['gossip', 'consensus', 'homework'])('the marks of %s', (name) => 
 
   it('are earned by the progress that is stored for its link', async () => {
     const { lesson } = builtInLessons.find((entry) => entry.id === id) ?? loadPackedLesson(id);
-    const progress = JSON.parse(local[`murmuration.lesson-progress.${progressKey(id)}`]);
-    await expectMarks(JSON.parse(encodeResultFile('Student 1', lesson, workOf(lesson, progress))));
+    const progress = JSON.parse(local[`murmuration.lesson-progress.${formerProgressKey(id)}`]);
+    await expectMarks(
+      JSON.parse(encodeResultFile('Student 1', identifyLesson(lesson), workOf(lesson, progress))),
+    );
   });
 });
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { scoreOf } from '../../../src/app/lessons/results/store/grades.ts';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';
@@ -77,7 +77,7 @@ describe('homework', () => {
         return { fileName, result: readResult(readJson(fileName)) };
       });
       const { students } = buildRoster(files, id === 'week-six' ? [loadOwnLesson()] : releasedLessons);
-      expect(students.map(({ lesson, result }) => scoreOf(lesson, result, new Map()).correct)).toEqual(
+      expect(students.map((student) => scoreOf(student, new Map()).correct)).toEqual(
         Object.values(scores).map(({ correct }) => correct),
       );
     },
@@ -86,7 +86,7 @@ describe('homework', () => {
   it('that was stored is found from the lesson’s link and from its file', () => {
     for (const id of [links.lesson.split('/')[1], packLesson(loadOwnLesson())])
       expect(Object.keys(readJson('storage').localStorage)).toContain(
-        `murmuration.lesson-progress.${progressKey(id)}`,
+        `murmuration.lesson-progress.${formerProgressKey(id)}`,
       );
   });
 });

@@ -1,6 +1,6 @@
 /** What release 0.7 added must still be accepted. Its files are frozen in corpus/release-0.7. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
@@ -78,6 +78,6 @@ describe('tours', () => {
 
   it('stored progress is found from its link', () => {
     const [, id] = links.tour.split('/');
-    expect(Object.keys(storage)).toContain(`murmuration.lesson-progress.${progressKey(id)}`);
+    expect(Object.keys(storage)).toContain(`murmuration.lesson-progress.${formerProgressKey(id)}`);
   });
 });

@@ -1,7 +1,7 @@
 /** What release 0.8 added must still be accepted. Its files are frozen in corpus/release-0.8. */
 import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
@@ -78,7 +78,7 @@ describe('tours', () => {
   });
 
   it('stored progress is found from its link', () =>
-    expect(Object.keys(storage)).toContain(`murmuration.lesson-progress.${progressKey(id)}`));
+    expect(Object.keys(storage)).toContain(`murmuration.lesson-progress.${formerProgressKey(id)}`));
 });
 
 it('the library names a saved file that is given to the reader of another kind', async () => {

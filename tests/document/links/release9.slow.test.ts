@@ -1,7 +1,7 @@
 /** What release 0.9 added must still be accepted. Its files are frozen in corpus/release-0.9. */
 import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { progressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import * as library from '../../../src/node/package/index.ts';
@@ -53,6 +53,8 @@ describe('saved work', () => {
 
   it('stored progress is found from its link', () => {
     const { link, storage } = readJson('progress');
-    expect(Object.keys(storage)).toContain(`murmuration.lesson-progress.${progressKey(link.split('/')[1])}`);
+    expect(Object.keys(storage)).toContain(
+      `murmuration.lesson-progress.${formerProgressKey(link.split('/')[1])}`,
+    );
   });
 });

@@ -4,17 +4,21 @@ import {
   gradeTask,
   listCredibleAttempts,
   scoreOf,
-  solutionKey,
   toGradebook,
 } from '../../../src/app/lessons/results/store/grades.ts';
 import { MAX_FILES, readFiles } from '../../../src/app/lessons/results/store/readFiles.ts';
-import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
+import { buildRoster, type Student } from '../../../src/app/lessons/results/store/roster.ts';
 import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
 import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { includesResults } from '../../../src/app/lessons/store/handover.ts';
-import { hashText, noProgress, progressKey } from '../../../src/app/lessons/store/progress.ts';
-import { encodeResultFile, identifyLesson, readResult } from '../../../src/app/lessons/store/resultFile.ts';
+import { hashText, identifyLesson } from '../../../src/app/lessons/store/identity.ts';
+import { formerProgressKey, noProgress } from '../../../src/app/lessons/store/progress.ts';
+import {
+  encodeResultFile,
+  readResult,
+  type StudentResult,
+} from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
@@ -57,7 +61,7 @@ const guess = {
 const lesson: Lesson = { title: 'Homework', notes: 'Private', steps: [guess, task] };
 const solution = { set: task.challenge.solution.set, actions: [] };
 
-const checked = (isSolved: boolean, changes = solution): WorkEvent => ({
+const checked = (isSolved: boolean, changes: Changes = solution): WorkEvent => ({
   kind: 'checked',
   settings: JSON.stringify(changes),
   result: { goals: task.challenge.goals.map(() => ({ value: 1, isMet: isSolved })), isSolved },
@@ -66,11 +70,27 @@ const checked = (isSolved: boolean, changes = solution): WorkEvent => ({
 const answered = (answer: number): WorkEvent => ({ kind: 'answered', answer });
 const workAfter = (...events: WorkEvent[]) =>
   events.reduce(
-    (work, event) => withEvent(work, event.kind === 'answered' ? 0 : 1, event),
+    (work, event) => withEvent(lesson, work, event.kind === 'answered' ? 0 : 1, event),
     workOf(lesson, noProgress),
   );
-const textOf = (name: string, ...events: WorkEvent[]) => encodeResultFile(name, lesson, workAfter(...events));
+const identity = identifyLesson(lesson);
+const textOf = (name: string, ...events: WorkEvent[]) =>
+  encodeResultFile(name, identity, workAfter(...events));
 const resultOf = (name: string, ...events: WorkEvent[]) => readResult(JSON.parse(textOf(name, ...events)));
+const studentOf = (result: StudentResult, known = [lesson]): Student =>
+  buildRoster([{ fileName: 'a.json', result }], known).students[0];
+const verdictOn = ({ marks }: Student, outcome: 'verified' | 'failed' = 'verified') =>
+  new Map([[marks[1].task?.solutionKey ?? '', { outcome }]]);
+/** A result of another version of the lesson, in which the student answered B and solved the challenge. */
+function resultOn(version: Lesson, name = 'A'): StudentResult {
+  const work = withEvent(
+    version,
+    withEvent(version, workOf(version, noProgress), 0, answered(1)),
+    1,
+    checked(true),
+  );
+  return readResult(JSON.parse(encodeResultFile(name, identifyLesson(version), work)));
+}
 const verify = (changes?: Changes, models = MODEL_REVISION, step = task) =>
   verifySolution(step, { solution: changes }, models, runners, new AbortController().signal);
 
@@ -85,8 +105,8 @@ describe('a student’s work', () => {
   it.each(['sawSolution', 'sawHint'] as const)('is unaided only if %s comes after solving', (kind) => {
     const saw: WorkEvent = { kind };
     const results = [resultOf('A', saw, checked(true)), resultOf('B', checked(true), saw)];
-    const verified = new Map([[solutionKey(results[0], 1), { outcome: 'verified' as const }]]);
-    expect(results.map((result) => scoreOf(lesson, result, verified).solved)).toEqual([0, 1]);
+    const students = results.map((result) => studentOf(result));
+    expect(students.map((student) => scoreOf(student, verdictOn(students[0])).solved)).toEqual([0, 1]);
   });
 
   it('is recovered from progress that an earlier release stored', () => {
@@ -95,27 +115,27 @@ describe('a student’s work', () => {
     expect(steps).toMatchObject([{ answer: 1 }, { isSolved: true, solution }]);
   });
 
-  it('is stored under the same key in every revision of the models', () => {
+  it('was stored under the same key in every revision of the models', () => {
     const ids = [2, MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
-    expect(new Set(ids.map(progressKey))).toEqual(new Set([hashText(ids[0])]));
-    expect(progressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashText(ids[0]));
+    expect(new Set(ids.map(formerProgressKey))).toEqual(new Set([hashText(ids[0])]));
+    expect(formerProgressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashText(ids[0]));
   });
 
   it('is handed in with the revision under which it was solved', () => {
     const { steps } = workAfter(checked(true));
     const earlier = withEvent(
+      lesson,
       workOf(lesson, { ...noProgress, work: { steps, restarts: 0 } }),
       0,
       answered(1),
     );
-    expect(JSON.parse(encodeResultFile('A', lesson, earlier)).models).toBe(2);
+    expect(JSON.parse(encodeResultFile('A', identity, earlier)).models).toBe(2);
     expect(resultOf('A', checked(true)).models).toBe(MODEL_REVISION);
   });
 
-  it('leaves out stored answers and attempts that no longer fit the lesson', () => {
-    const steps = [{ answer: 5 }, { attempts: [{ number: 1, settings: '', values: [], isSolved: false }] }];
-    const work = workOf(lesson, { ...noProgress, work: { steps, restarts: 2 } });
-    expect(work).toEqual({ steps: [{}, { attempts: [] }], restarts: 2 });
+  it('holds a solution of any size', () => {
+    const large = { set: { topology: { id: 'graph', edges: '0 1\n'.repeat(18_000) } }, actions: [] };
+    expect(resultOf('A', checked(true, large)).steps[1].solution).toEqual(large);
   });
 });
 
@@ -180,15 +200,18 @@ describe('verifying', () => {
       values: [value],
       isSolved: value === 3,
     }));
-    const result = { ...resultOf('A'), steps: [{}, { attempts, isSolved: true, solution }] };
+    const student = studentOf({
+      ...resultOf('A'),
+      steps: [{}, { ...resultOf('A', checked(true)).steps[1], attempts }],
+    });
     const plotted = (outcome: 'verified' | 'failed') =>
-      listCredibleAttempts(challenge, result, 1, new Map([[solutionKey(result, 1), { outcome }]]));
+      listCredibleAttempts(challenge, student.marks[1], verdictOn(student, outcome));
     expect(plotted('failed')).toEqual([attempts[0]]);
     expect(plotted('verified')).toEqual(attempts);
   });
 
   it('counts a claim as solved only once it is verified', () => {
-    expect(gradeTask(resultOf('A', checked(true)), 1, new Map()).label).toBe('Not verified');
+    expect(gradeTask(studentOf(resultOf('A', checked(true))).marks[1], new Map()).label).toBe('Not verified');
   });
 });
 
@@ -203,18 +226,12 @@ describe('a class’s files', () => {
 
   it('open from an archive, and each that cannot is named', async () => {
     const ada = textOf('Student 10', answered(1));
-    const revised = {
-      ...lesson,
-      steps: [{ ...guess, prediction: { ...guess.prediction, answer: 0 } }, task],
-    };
     const entries = {
       'a.json': ada,
       'copy.json': ada.replaceAll('\n', '\r\n'),
       'folder/b.json': `\uFEFF${textOf('Student 9', answered(0))}`,
       'cut.json': ada.slice(0, 100),
-      'edited.json': ada.replace('"answer": 1', '"answer": 7'),
-      'old.json': encodeResultFile('Student 3', revised, workAfter()),
-      'other.json': encodeResultFile('Student 4', { ...lesson, title: 'Other' }, workAfter()),
+      'other.json': encodeResultFile('Student 4', { ...identity, title: 'Other' }, workAfter()),
       'lesson.json': encodeLessonFile(lesson),
       '__MACOSX/._a.json': 'x',
     };
@@ -228,26 +245,82 @@ describe('a class’s files', () => {
     expect([...problems, ...roster.problems].map(({ fileName, text }) => `${fileName}: ${text}`)).toEqual([
       expect.stringMatching(/^cut.json: damaged/),
       expect.stringMatching(/^copy.json: a duplicate of a.json/),
-      expect.stringMatching(/^edited.json: step 1 does not fit/),
-      expect.stringMatching(/^old.json: from another version/),
       expect.stringMatching(/^other.json: from another lesson/),
     ]);
   });
 
-  it('share a gradebook across a correction, each with its own version of the lesson', () => {
-    const reworded = { ...guess, prediction: { ...guess.prediction, prompt: 'Which one?' } };
+  it('keep both students of a repeated path, and a name without the UTF-8 flag', async () => {
+    const zip = Buffer.from(zipSync({ 'Zoë.json': strToU8(textOf('A')), 'Zoö.json': strToU8(textOf('B')) }));
+    for (let at = zip.indexOf('Zoö'); at >= 0; at = zip.indexOf('Zoö')) zip.write('Zoë', at);
+    // The flags of an entry in the central directory start 8 bytes after its signature.
+    for (let at = zip.indexOf('PK\x01\x02'); at >= 0; at = zip.indexOf('PK\x01\x02', at + 1)) zip[at + 9] = 0;
+    const { results } = await readFiles([new File([zip], 'class.zip')]);
+    expect(results.map(({ fileName, result }) => `${fileName} ${result.name}`)).toEqual([
+      'Zoë.json A',
+      'Zoë.json B',
+    ]);
+  });
+
+  describe('of a handwritten lesson without ids', () => {
+    const reworded = {
+      ...lesson,
+      steps: [{ ...guess, prediction: { ...guess.prediction, prompt: 'Wich?' } }, task],
+    };
     const reseeded = { ...task, playground: { ...start, scenario: { ...start.scenario, seed: 99 } } };
-    const versions = [
-      lesson,
-      { ...lesson, steps: [reworded, task] },
-      { ...lesson, steps: [guess, reseeded] },
-    ];
+    const versions = [lesson, reworded, { ...lesson, steps: [guess, reseeded] }];
     const files = versions.map((version, index) => ({
       fileName: `${index}.json`,
-      result: { ...resultOf(`Student ${index}`), models: 2, lesson: identifyLesson(version) },
+      result: resultOn(version, `${index}`),
     }));
-    expect(buildRoster(files, versions).students.map((student) => student.lesson)).toEqual(versions);
-    expect(new Set(files.map(({ result }) => solutionKey(result, 1))).size).toBe(3);
+
+    it('share a gradebook across a correction, each graded on its own version', () => {
+      const { students, problems } = buildRoster(files, versions);
+      expect(problems).toEqual([]);
+      expect(students.map(({ marks }) => marks[0].prediction?.isCorrect)).toEqual([true, true, true]);
+      expect(students.map(({ marks }) => marks[1].task?.step)).toEqual([task, task, reseeded]);
+    });
+
+    it('leave out only the steps whose version is missing', () => {
+      const { students, problems } = buildRoster(files, [lesson]);
+      expect(students.map((student) => scoreOf(student, new Map()))).toMatchObject([
+        { correct: 1, predictions: 1, tasks: 1 },
+        { correct: 0, predictions: 0, tasks: 1 },
+        { correct: 1, predictions: 1, tasks: 0 },
+      ]);
+      expect(gradeTask(students[2].marks[1], new Map()).label).toBe('Earlier version');
+      expect(problems.map(({ fileName }) => fileName)).toEqual(['1.json', '2.json']);
+    });
+  });
+
+  it('share a verdict only for the same solution on the same models', () => {
+    const solved = resultOf('A', checked(true));
+    const others = [
+      { ...solved, name: 'B' },
+      { ...solved, models: 1 },
+      resultOf('A', checked(true, { set: {}, actions: [] })),
+    ];
+    const verdict = verdictOn(studentOf(solved));
+    expect(others.map((result) => gradeTask(studentOf(result).marks[1], verdict).isVerified)).toEqual([
+      true,
+      false,
+      false,
+    ]);
+  });
+
+  it('show signs of a retake', () => {
+    const starts = { A: ['x', 1], B: ['x', 2], C: ['y', 3], D: ['x', 1], a: ['z', 1] } as const;
+    const files = Object.entries(starts).map(([name, [browser, number]]) => ({
+      fileName: name,
+      result: { ...resultOf(name), start: { browser, number } },
+    }));
+    const { students } = buildRoster(files, [lesson]);
+    expect(Object.fromEntries(students.map(({ fileName, remarks }) => [fileName, remarks]))).toEqual({
+      A: ['another file has this name', 'the same start as D'],
+      a: ['another file has this name'],
+      B: ['second start on this computer'],
+      C: ['3rd start on this computer', 'an earlier start there was not handed in'],
+      D: ['the same start as A'],
+    });
   });
 
   it('of version 1 still answer their stored lesson', async () => {
@@ -258,9 +331,9 @@ describe('a class’s files', () => {
     const { results, problems } = await readFiles([resultFile]);
     const roster = buildRoster(results, [stored]);
     expect([...problems, ...roster.problems]).toEqual([]);
-    const verified = new Map([[solutionKey(results[0].result, 1), { outcome: 'verified' as const }]]);
+    const verified = verdictOn(roster.students[0]);
     expect(encodeCsv(toGradebook(stored, roster.students, verified)).split('\n')[1]).toBe(
-      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json,0',
+      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json,0,1,1,',
     );
   });
 
@@ -283,10 +356,10 @@ describe('a class’s files', () => {
 
   it('give a gradebook in which a name stays text', () => {
     const result = resultOf('=1+1, é', answered(1), checked(false));
-    expect(encodeCsv(toGradebook(lesson, [{ fileName: 'a.json', result }], new Map())).split('\n')).toEqual([
+    expect(encodeCsv(toGradebook(lesson, [studentOf(result)], new Map())).split('\n')).toEqual([
       '\uFEFFName,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
-        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File,Hints used',
-      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json,0`,
+        'Step 2 result,Step 2 saw the solution,Step 2 attempts,File,Hints used,Predictions that count,Tasks that count,Remarks',
+      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json,0,1,1,`,
       '',
     ]);
   });

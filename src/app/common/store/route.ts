@@ -13,7 +13,7 @@ export interface Route {
 }
 
 /** The tour's first step. `lessonLink` would bring the code of lesson links into the start page. */
-export const TOUR_HASH = '#lessons/when-and-why/1';
+export const TOUR_HASH = '#lessons/when-and-why';
 
 export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 

@@ -5,7 +5,14 @@ import { type Lesson, MAX_STEPS, type Step } from '../../../teaching/lessons/les
 import { editorLink, packLesson } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { withSettledSliders } from '../store/capture.ts';
-import { currentDraftId, draftOf, draftStore, emptyLesson, saveDraft } from '../store/drafts.ts';
+import {
+  createDraft,
+  currentDraftId,
+  emptyLesson,
+  lessonWork,
+  listDrafts,
+  saveDraft,
+} from '../store/drafts.ts';
 import { newStep } from '../store/newParts.ts';
 import type { Catalog } from '../../../document/parameters.ts';
 import { stageChoices } from '../../share/store/choices.ts';
@@ -37,7 +44,7 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson,
 }
 
 function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalog }): ReactNode {
-  const drafts = useStore(draftStore);
+  const drafts = new Map(listDrafts(useStore(lessonWork.store)).map(([id, { lesson }]) => [id, lesson]));
   // Empty for a new lesson.
   const [draftId, setDraftId] = useState(currentDraftId() ?? '');
   const [newTitle, setNewTitle] = useState(emptyLesson.title);
@@ -78,7 +85,7 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
     } catch (cause) {
       return setError(errorText(cause));
     }
-    const id = draftId || draftOf(lesson);
+    const id = draftId || createDraft(emptyLesson);
     saveDraft(id, lesson);
     showNotice({
       id: 'lesson-added',

@@ -1,12 +1,21 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { draftStore, saveDraft, selectDraft, unstoredDraftStore } from '../store/drafts.ts';
+import {
+  findUnsettledQuestion,
+  handOut,
+  lessonWork,
+  readDraft,
+  saveDraft,
+  selectDraft,
+  settleQuestion,
+} from '../store/drafts.ts';
 import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
 import { dismissNotice } from '../../common/store/notices.ts';
+import { keyOf, unsavedStore } from '../../common/store/work/items.ts';
 import { navigate } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
@@ -16,6 +25,7 @@ import { PageHeading } from '../PageHeading.tsx';
 import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
 import { LineField, NumberField, TextField } from './fields.tsx';
 import { DETAILS, Outline } from './Outline.tsx';
+import { SameQuestion } from './SameQuestion.tsx';
 import { StepEditor } from './StepEditor.tsx';
 import { StepPreview } from './StepPreview.tsx';
 import { EndingFields } from './TourFields.tsx';
@@ -66,8 +76,9 @@ function Details({
 
 /** The page for editing a draft lesson: its outline, the fields of the selected step, and a preview. */
 export function LessonEditor({ id }: { id: string }): ReactNode {
-  const lesson = useStore(draftStore, (drafts) => drafts.get(id));
-  const isUnstored = useStore(unstoredDraftStore, (drafts) => drafts[id]);
+  const stored = useStore(lessonWork.store, (drafts) => drafts.get(id));
+  const draft = useMemo(() => stored && readDraft(id, stored), [id, stored]);
+  const isUnstored = useStore(unsavedStore, (items) => items.has(keyOf({ kind: 'lesson', id })));
   const [selected, setSelected] = useState(selections.get(id) ?? DETAILS);
   const [error, setError] = useState('');
   // The packed lesson while the Share dialog is open, and otherwise empty.
@@ -78,11 +89,12 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
     selectDraft(id);
     selections.set(id, selected);
   }, [id, selected]);
-  if (!lesson)
+  if (!draft)
     return (
       <LessonList problem="This draft is not stored in this browser. Its author can send it with Share or Save file." />
     );
 
+  const { lesson } = draft;
   // Undefined while `DETAILS`, the lesson's own fields, is selected.
   const step = lesson.steps[selected];
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
@@ -92,8 +104,19 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   /** Validates the draft, and packs it into the text that stands for it in links. */
   const publish = (onValid: (packedId: string) => void): void => {
     setError('');
+    const unsettled = lesson.steps.findIndex((one) => findUnsettledQuestion(draft, one));
+    if (unsettled >= 0) {
+      setSelected(unsettled);
+      return setError(`Step ${unsettled + 1}: first say whether it is still the same question.`);
+    }
     publishDraft(lesson).then(onValid, (cause: unknown) => setError(errorText(cause)));
   };
+  const give = (deliver: (packedId: string) => void): void =>
+    publish((packedId) => {
+      handOut(lesson);
+      deliver(packedId);
+    });
+  const earlier = step && findUnsettledQuestion(draft, step);
   const isEmpty = lesson.steps.length === 0;
   return (
     <div className="lesson-page lesson-editor">
@@ -112,11 +135,11 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
           type="button"
           className="button"
           disabled={isEmpty}
-          onClick={() => publish(() => saveLesson(lesson))}
+          onClick={() => give(() => saveLesson(lesson))}
         >
           Save file
         </button>
-        <button type="button" className="button" disabled={isEmpty} onClick={() => publish(setSharedId)}>
+        <button type="button" className="button" disabled={isEmpty} onClick={() => give(setSharedId)}>
           Share
         </button>
         <button
@@ -141,7 +164,18 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
             step={step}
             isTour={lesson.tour === true}
             onChange={changeStep}
-          />
+          >
+            {earlier && step.prediction && (
+              <SameQuestion
+                earlier={earlier}
+                present={step.prediction}
+                onSettle={(isSame) => {
+                  setError('');
+                  settleQuestion(id, selected, isSame);
+                }}
+              />
+            )}
+          </StepEditor>
         ) : (
           <Details lesson={lesson} onChange={update} />
         )}

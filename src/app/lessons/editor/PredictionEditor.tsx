@@ -11,6 +11,8 @@ interface PredictionEditorProps {
   /** What can be shown until the answer. Absent for a question. */
   pictures?: readonly NonNullable<Prediction['picture']>[];
   onChange(prediction: Prediction | undefined): void;
+  /** Follows the options. */
+  children: ReactNode;
 }
 
 /** The form for a step's prediction: a multiple-choice question that the student answers before the run plays. */
@@ -19,6 +21,7 @@ export function PredictionEditor({
   isTimed,
   pictures,
   onChange,
+  children,
 }: PredictionEditorProps): ReactNode {
   const { options, answer } = prediction;
   const update = (patch: Partial<Prediction>): void => onChange({ ...prediction, ...patch });
@@ -56,6 +59,7 @@ export function PredictionEditor({
           />
         </div>
       ))}
+      {children}
       <TextField
         label="Explanation after the reveal"
         value={prediction.explanation}

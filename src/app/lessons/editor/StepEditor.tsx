@@ -22,10 +22,12 @@ interface StepEditorProps {
   /** A tour has chapters, and nothing that is marked. */
   isTour: boolean;
   onChange(step: Step): void;
+  /** Shown in the prediction's form. */
+  children: ReactNode;
 }
 
 /** The form for one step of a draft: its text, views and controls, and any action, prediction, challenge or exercise. */
-export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNode {
+export function StepEditor({ step, isTour, onChange, children }: StepEditorProps): ReactNode {
   // They are still checked after a tour has become a lesson, so they must stay within reach.
   const hasTourFields = (step.real ?? step.action?.guesses) !== undefined;
   const { playground, prediction, challenge, exercise, action, overview } = step;
@@ -68,7 +70,9 @@ export function StepEditor({ step, isTour, onChange }: StepEditorProps): ReactNo
           prediction={prediction}
           pictures={playground && pictures}
           onChange={(next) => update({ prediction: next })}
-        />
+        >
+          {children}
+        </PredictionEditor>
       )}
       {challenge && playground && catalog && (
         <ChallengeEditor

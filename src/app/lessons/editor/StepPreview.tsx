@@ -8,7 +8,7 @@ import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
 import { StepText } from '../StepText.tsx';
-import type { CheckedAttempt } from '../store/attempts.ts';
+import { type CheckedAttempt, withAttempt } from '../store/attempts.ts';
 import { toSolution } from '../store/changes.ts';
 import type { WorkEvent } from '../store/work.ts';
 import { useStepAction } from '../useStepAction.ts';
@@ -92,7 +92,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
                 stepId={PREVIEW_ID}
                 document={playground}
                 wasSolved={false}
-                onAttempts={setAttempts}
+                onChecked={(settings, result) => setAttempts((old) => withAttempt(old, settings, result))}
                 onSolved={ignore}
                 onWork={offerSolution}
               >

@@ -53,9 +53,20 @@ function Verifying(): ReactNode {
   );
 }
 
+/** A solution counts only once it is verified, so whatever is left runs first. */
+async function downloadGradebook(): Promise<void> {
+  if (!(await verifyAll({ withExercises: true }))) return;
+  const { roster, verifications } = classStore.getState();
+  if (roster.lesson)
+    downloadFile(
+      'results.csv',
+      'text/csv',
+      encodeCsv(toGradebook(roster.lesson, roster.students, verifications)),
+    );
+}
+
 function Actions(): ReactNode {
-  const { roster, verifications, progress, files, unread } = useStore(classStore);
-  const { lesson, students } = roster;
+  const { roster, progress, files, unread } = useStore(classStore);
   const fileInput = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -72,14 +83,12 @@ function Actions(): ReactNode {
           target.value = '';
         }}
       />
-      {lesson && (
+      {roster.lesson && (
         <button
           type="button"
           className="button"
           disabled={progress !== null}
-          onClick={() =>
-            downloadFile('results.csv', 'text/csv', encodeCsv(toGradebook(lesson, students, verifications)))
-          }
+          onClick={() => void downloadGradebook()}
         >
           Download CSV
         </button>
@@ -98,7 +107,6 @@ export function ResultsPage(): ReactNode {
   const { roster, unread, verifications } = useStore(classStore);
   const showsNames = !useStore(presentingStore);
   const { lesson, students } = roster;
-  const results = students.map(({ result }) => result);
   const problems = [...unread, ...roster.problems];
   usePageTitle('Results');
   return (
@@ -127,16 +135,16 @@ export function ResultsPage(): ReactNode {
       {showsNames && <Verifying />}
       <div className="results-steps">
         {lesson?.steps.map((step, index) => (
-          <StepResults key={index} {...{ step, index, results, verifications, showsNames }} />
+          <StepResults key={index} {...{ step, index, students, verifications, showsNames }} />
         ))}
       </div>
       {lesson && showsNames && (
         <>
-          <StudentTable {...{ lesson, results, verifications }} />
+          <StudentTable {...{ lesson, students, verifications }} />
           <p className="muted">
             “Solved” means that the solution was run again here, with only the settings and actions that the
             step allows. Everything else is as the files state it. Files can be edited or copied, so this is
-            not an exam tool.
+            not an exam tool. A step marked “Earlier version” is left out of that student’s total.
           </p>
         </>
       )}

@@ -6,8 +6,9 @@ import { sourceOf } from '../../../engine/contract/program.ts';
 import { formatCount } from '../../common/format.ts';
 import { AttemptPlot } from '../AttemptPlot.tsx';
 import { SKIPPED } from '../store/progress.ts';
-import type { StudentResult } from '../store/resultFile.ts';
-import { gradeTask, hasTask, listCredibleAttempts, type Verifications } from './store/grades.ts';
+import { hasTask, isGraded } from '../store/identity.ts';
+import { gradeTask, listCredibleAttempts, type Verifications } from './store/grades.ts';
+import type { Student } from './store/roster.ts';
 
 interface HistogramProps {
   prediction: Prediction;
@@ -29,7 +30,7 @@ function Histogram({ prediction, answers }: HistogramProps): ReactNode {
               {index === prediction.answer && <Check role="img" aria-hidden={false} aria-label="Correct" />}
             </span>
             <b>{counts[index]}</b>
-            <i style={{ width: `${(100 * counts[index]) / answers.length}%` }} />
+            <i style={{ width: `${(100 * counts[index]) / (answers.length || 1)}%` }} />
           </li>
         ))}
       </ol>
@@ -41,38 +42,39 @@ function Histogram({ prediction, answers }: HistogramProps): ReactNode {
 interface StepResultsProps {
   step: Step;
   index: number;
-  results: readonly StudentResult[];
+  students: readonly Student[];
   verifications: Verifications;
   showsNames: boolean;
 }
 
 /** How many students got each grade for the step's challenge or exercise, the most common first. */
-function describeTask({ index, results, verifications }: StepResultsProps): string {
-  const grades = results.map((result) => gradeTask(result, index, verifications).label);
+function describeTask({ index, students, verifications }: StepResultsProps): string {
+  const grades = students.map(({ marks }) => gradeTask(marks[index], verifications).label);
   const sentences = [...new Set(grades)]
     .map((label) => ({ label, count: grades.filter((other) => other === label).length }))
     .sort((a, b) => b.count - a.count)
     .map(({ label, count }) => `${label}: ${count}.`);
-  const aided = results.filter(({ steps }) => steps[index].sawSolution === 'before solving').length;
+  const aided = students.filter(({ marks }) => marks[index].work.sawSolution === 'before solving').length;
   if (aided > 0) sentences.push(`Looked at the solution first: ${aided}.`);
   return sentences.join(' ');
 }
 
 export function StepResults(props: StepResultsProps): ReactNode {
-  const { step, index, results, verifications, showsNames } = props;
+  const { step, index, students, verifications, showsNames } = props;
   const { title, prediction, challenge } = step;
-  if (!prediction && !hasTask(step)) return null;
+  if (!isGraded(step)) return null;
   const attempts = challenge
-    ? results.flatMap((result) => listCredibleAttempts(challenge, result, index, verifications))
+    ? students.flatMap(({ marks }) => listCredibleAttempts(challenge, marks[index], verifications))
     : [];
+  const answers = students
+    .flatMap(({ marks }) => marks[index].prediction ?? [])
+    .filter(({ isReplaced }) => !isReplaced);
   return (
     <section className="lesson-card" aria-label={`Step ${index + 1}`}>
       <h2>
         {index + 1}. {title}
       </h2>
-      {prediction && (
-        <Histogram prediction={prediction} answers={results.map(({ steps }) => steps[index].answer)} />
-      )}
+      {prediction && <Histogram prediction={prediction} answers={answers.map(({ answer }) => answer)} />}
       {hasTask(step) && <p>{describeTask(props)}</p>}
       {challenge && attempts.length > 0 && (
         <div className="results-plot">
@@ -80,13 +82,13 @@ export function StepResults(props: StepResultsProps): ReactNode {
         </div>
       )}
       {showsNames &&
-        results.map((result, row) => {
-          const { program } = result.steps[index];
+        students.map(({ result, marks }, row) => {
+          const { program } = marks[index].work;
           return (
             program && (
               <details key={row}>
                 <summary>
-                  {result.name}: {gradeTask(result, index, verifications).label}
+                  {result.name}: {gradeTask(marks[index], verifications).label}
                 </summary>
                 <pre>{sourceOf(program)}</pre>
               </details>

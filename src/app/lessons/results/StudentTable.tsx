@@ -2,26 +2,20 @@ import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { formatCount } from '../../common/format.ts';
-import type { StudentResult } from '../store/resultFile.ts';
-import {
-  countAttempts,
-  describeAnswer,
-  gradeTask,
-  hasTask,
-  scoreOf,
-  type Verifications,
-} from './store/grades.ts';
+import { hasTask, isGraded } from '../store/identity.ts';
+import { countAttempts, describeAnswer, gradeTask, scoreOf, type Verifications } from './store/grades.ts';
+import type { Mark } from './store/marks.ts';
+import type { Student } from './store/roster.ts';
 
 interface StepCellProps {
   step: Step;
-  index: number;
-  result: StudentResult;
+  mark: Mark;
   verifications: Verifications;
 }
 
-function StepCell({ step, index, result, verifications }: StepCellProps): ReactNode {
-  const work = result.steps[index];
-  const grade = hasTask(step) ? gradeTask(result, index, verifications) : undefined;
+function StepCell({ step, mark, verifications }: StepCellProps): ReactNode {
+  const { work, prediction } = mark;
+  const grade = hasTask(step) ? gradeTask(mark, verifications) : undefined;
   const attempts = countAttempts(work);
   const details = [
     attempts > 0 && formatCount(attempts, 'attempt'),
@@ -32,11 +26,9 @@ function StepCell({ step, index, result, verifications }: StepCellProps): ReactN
   return (
     <td>
       {step.prediction && (
-        <div className={work.answer === step.prediction.answer ? 'lesson-success' : undefined}>
-          {describeAnswer(work) || 'No answer'}{' '}
-          {work.answer === step.prediction.answer && (
-            <Check role="img" aria-hidden={false} aria-label="Correct" />
-          )}
+        <div className={prediction?.isCorrect ? 'lesson-success' : undefined}>
+          {describeAnswer(mark) || 'No answer'}{' '}
+          {prediction?.isCorrect && <Check role="img" aria-hidden={false} aria-label="Correct" />}
         </div>
       )}
       {grade && <div className={grade.isVerified ? 'lesson-success' : undefined}>{grade.label}</div>}
@@ -47,15 +39,15 @@ function StepCell({ step, index, result, verifications }: StepCellProps): ReactN
 
 interface StudentTableProps {
   lesson: Lesson;
-  results: readonly StudentResult[];
+  students: readonly Student[];
   verifications: Verifications;
 }
 
 /** The teacher's table of results: a row per student, with their scores and a column for each graded step. */
-export function StudentTable({ lesson, results, verifications }: StudentTableProps): ReactNode {
-  const graded = [...lesson.steps.entries()].filter(([, step]) => step.prediction ?? hasTask(step));
-  const predictions = lesson.steps.filter(({ prediction }) => prediction).length;
-  const tasks = lesson.steps.filter(hasTask).length;
+export function StudentTable({ lesson, students, verifications }: StudentTableProps): ReactNode {
+  const graded = [...lesson.steps.entries()].filter(([, step]) => isGraded(step));
+  const hasPredictions = lesson.steps.some(({ prediction }) => prediction);
+  const hasTasks = lesson.steps.some(hasTask);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section className="results-table" aria-label="Students" tabIndex={0}>
@@ -63,8 +55,8 @@ export function StudentTable({ lesson, results, verifications }: StudentTablePro
         <thead>
           <tr>
             <th scope="col">Name</th>
-            {predictions > 0 && <th scope="col">Predictions</th>}
-            {tasks > 0 && <th scope="col">Solved unaided</th>}
+            {hasPredictions && <th scope="col">Predictions</th>}
+            {hasTasks && <th scope="col">Solved unaided</th>}
             {graded.map(([index, { title }]) => (
               <th key={index} scope="col" title={title}>
                 Step {index + 1}
@@ -73,20 +65,24 @@ export function StudentTable({ lesson, results, verifications }: StudentTablePro
           </tr>
         </thead>
         <tbody>
-          {results.map((result, row) => {
-            const { correct, solved } = scoreOf(lesson, result, verifications);
+          {students.map((student, row) => {
+            const { result, marks, remarks } = student;
+            const { correct, solved, predictions, tasks } = scoreOf(student, verifications);
+            const restarts =
+              result.restarts > 0 ? [`started over ${formatCount(result.restarts, 'time')}`] : [];
+            const isPending = marks.some(
+              ({ work, task }) => task && work.isSolved && !verifications.has(task.solutionKey),
+            );
             return (
               <tr key={row}>
                 <th scope="row">
                   <bdi>{result.name}</bdi>{' '}
-                  {result.restarts > 0 && (
-                    <small className="muted">started over {formatCount(result.restarts, 'time')}</small>
-                  )}
+                  <small className="muted">{[...restarts, ...remarks].join('; ')}</small>
                 </th>
-                {predictions > 0 && <td>{`${correct} of ${predictions}`}</td>}
-                {tasks > 0 && <td>{`${solved} of ${tasks}`}</td>}
+                {hasPredictions && <td>{`${correct} of ${predictions}`}</td>}
+                {hasTasks && <td>{isPending ? 'To be verified' : `${solved} of ${tasks}`}</td>}
                 {graded.map(([index, step]) => (
-                  <StepCell key={index} {...{ step, index, result, verifications }} />
+                  <StepCell key={index} {...{ step, verifications }} mark={marks[index]} />
                 ))}
               </tr>
             );

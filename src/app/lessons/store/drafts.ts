@@ -1,83 +1,208 @@
-/** The lessons that the user is writing, which are saved in the browser on every change. */
-import { createStore } from 'zustand/vanilla';
+/** The lessons that the user is writing, which are saved on every change, and the versions that were handed out. */
+import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
-import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
+import { editorLink, encodeLessonFile, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
-import { dismissNotice, showNotice } from '../../common/store/notices.ts';
-import { storedRecords } from '../../common/store/storedRecords.ts';
+import { showNotice } from '../../common/store/notices.ts';
+import { openCollection } from '../../common/store/work/collection.ts';
+import { findItem, newWorkId } from '../../common/store/work/items.ts';
+import { hashWording, identifyLesson, isGraded, withFrozenIds } from './identity.ts';
 
-const STORAGE_NOTICE = 'lesson-storage';
+/** A draft may be incomplete. It is validated when it is played, saved or shared. */
+interface StoredDraft extends Lesson {
+  handedOut?: readonly Lesson[];
+  sameQuestions?: readonly string[];
+}
 
-// A draft may be incomplete. It is validated when it is played, saved or shared.
-const records = storedRecords<Lesson>(
-  'murmuration.lesson-draft.',
-  ({ title, steps }) => typeof title === 'string' && Array.isArray(steps) && steps.every(isObject),
-  // `models` is the revision of the simulation's models. A draft without one dates from the first.
-  { models: 1 },
-);
-const withRevision = (lesson: Lesson): Lesson => ({ models: MODEL_REVISION, ...lesson });
-let lastEditedId = '';
+export interface Draft {
+  lesson: Lesson;
+  /** The versions that students may have, newest first. */
+  handedOut: readonly Lesson[];
+  /** The ids of the questions whose new words the author has declared to mean the same, since the last of those. */
+  sameQuestions: readonly string[];
+}
 
-/** Drafts by id, oldest first. */
-export const draftStore = records.store;
+/** A draft without an id was stored by an earlier release, and may have been handed out as it is. */
+export function readDraft(id: string, { handedOut = [], sameQuestions = [], ...lesson }: StoredDraft): Draft {
+  if (lesson.id !== undefined) return { lesson, handedOut, sameQuestions };
+  const frozen = withFrozenIds(lesson);
+  return lesson.steps.some(isGraded)
+    ? { lesson: frozen, handedOut: [frozen], sameQuestions }
+    : { lesson: { ...frozen, id }, handedOut, sameQuestions };
+}
 
-/** Whether the latest save was refused by the browser, by draft id. */
-export const unstoredDraftStore = createStore<Record<string, boolean | undefined>>(() => ({}));
+export const lessonWork = openCollection<StoredDraft>('lesson', {
+  isValid: ({ title, steps }) => typeof title === 'string' && Array.isArray(steps) && steps.every(isObject),
+  summarize: ({ title }) => ({ title }),
+  linkOf: editorLink,
+  toFile: (stored, id) => ({
+    extension: '.lesson.json',
+    text: encodeLessonFile(readDraft(id, stored).lesson),
+  }),
+});
 
 export const emptyLesson: Lesson = { title: 'My lesson', steps: [] };
 
-/** The draft that "Add to lesson" suggests. */
-export function currentDraftId(): string | undefined {
-  const drafts = draftStore.getState();
-  return drafts.has(lastEditedId) ? lastEditedId : [...drafts.keys()].at(-1);
+/** The drafts with their ids, the one that was changed last first. */
+export const listDrafts = (stored = lessonWork.store.getState()): [string, Draft][] =>
+  sort(stored, ([id]) => -(findItem('lesson', id)?.updatedAt ?? 0)).map(([id, one]) => [
+    id,
+    readDraft(id, one),
+  ]);
+
+function findDraft(id: string): Draft | undefined {
+  const stored = lessonWork.store.getState().get(id);
+  return stored && readDraft(id, stored);
 }
+
+let lastEditedId = '';
+
+/** The draft that "Add to lesson" suggests. */
+export const currentDraftId = (): string | undefined =>
+  lessonWork.store.getState().has(lastEditedId) ? lastEditedId : listDrafts().at(0)?.[0];
 
 export function selectDraft(id: string): void {
   lastEditedId = id;
   isEditingLessonStore.setState(true);
 }
 
-export function saveDraft(id: string, lesson: Lesson): void {
-  selectDraft(id);
-  const isStored = records.write(id, withRevision(lesson));
-  unstoredDraftStore.setState({ [id]: !isStored });
-  if (isStored) return dismissNotice(STORAGE_NOTICE);
-  showNotice({
-    id: STORAGE_NOTICE,
-    tone: 'error',
-    text: 'The draft could not be stored, because browser storage is full or disabled. Use Save file in the lesson editor before you close this page.',
-  });
+// `models` is the revision of the simulation's models.
+const writeDraft = (id: string, { lesson, ...history }: Draft): void =>
+  lessonWork.save(id, { models: MODEL_REVISION, ...lesson, ...history });
+
+/** Gives an id to each step and question that is new, or is a copy of an earlier step. */
+function withNewIds(steps: readonly Step[]): Step[] {
+  return steps.map(({ prediction, ...step }, index) => ({
+    ...step,
+    id: step.id && steps.findIndex(({ id }) => id === step.id) === index ? step.id : newWorkId(),
+    ...(prediction && { prediction: { ...prediction, id: prediction.id ?? newWorkId() } }),
+  }));
 }
 
-/** Returns the id of the draft with this content, which is created if there is none. */
-export function draftOf(lesson: Lesson): string {
-  const text = JSON.stringify(withRevision(lesson));
-  const existing = [...draftStore.getState()].find(([, draft]) => JSON.stringify(draft) === text);
-  const id = existing?.[0] ?? Date.now().toString(36);
-  saveDraft(id, lesson);
+export function saveDraft(id: string, lesson: Lesson): void {
+  selectDraft(id);
+  const revised = { ...lesson, id: lesson.id ?? id, revision: (lesson.revision ?? 0) + 1 };
+  const { handedOut = [], sameQuestions = [] } = findDraft(id) ?? {};
+  writeDraft(id, { lesson: { ...revised, steps: withNewIds(lesson.steps) }, handedOut, sameQuestions });
+}
+
+/** Makes a new lesson with this content, and returns its draft's id. */
+export function createDraft(lesson: Lesson): string {
+  const id = newWorkId();
+  saveDraft(id, { ...lesson, id });
   return id;
 }
 
-export function deleteDraft(id: string, lesson: Lesson): void {
-  records.write(id, null);
+/** Makes a draft the next version of a lesson that students may already have. */
+function continueLesson(id: string, original: Lesson): void {
+  const first = { models: MODEL_REVISION, ...withFrozenIds(original) };
+  const lesson = { ...(findDraft(id)?.lesson ?? first), id: first.id };
+  writeDraft(id, { lesson, handedOut: [first], sameQuestions: [] });
+}
+
+/**
+ * The id of the draft that Edit opens. `address` is what opened the lesson. A lesson with no draft here may be someone
+ * else's, so its draft is a new lesson. One without an id predates ids or is handwritten, and is continued.
+ */
+export function draftForEditing(address: string, lesson: Lesson): string {
+  const original = withFrozenIds(lesson);
+  const own = listDrafts().find(([, draft]) => draft.lesson.id === original.id);
+  const isShared = address.startsWith(PACKED_PREFIX);
+  if (isShared && own && (own[1].lesson.revision ?? 0) >= (lesson.revision ?? 0)) return own[0];
+  const id = createDraft(original);
+  if (!isShared) return id;
+  if (own ?? lesson.id === undefined) continueLesson(id, lesson);
+  else
+    showNotice({
+      id: 'lesson-copy',
+      text: 'This is a new lesson, so students’ answers to the original do not carry over.',
+      action: { label: 'Correct the original instead', run: () => continueLesson(id, lesson) },
+    });
+  return id;
+}
+
+const gradedContentOf = (lesson: Lesson): string =>
+  JSON.stringify([identifyLesson(lesson), lesson.steps.map(({ id, prediction }) => [id, prediction?.id])]);
+
+/** Keeps a version that leaves this browser with its drafts, so that it can be graded whatever is edited later. */
+export function handOut(lesson: Lesson): void {
+  const content = gradedContentOf(lesson);
+  for (const [id, draft] of listDrafts()) {
+    if (draft.lesson.id !== lesson.id) continue;
+    const others = draft.handedOut.filter((version) => gradedContentOf(version) !== content);
+    const handedOut = sort(
+      [{ models: MODEL_REVISION, ...lesson }, ...others],
+      ({ revision = 0 }) => -revision,
+    );
+    writeDraft(id, { ...draft, handedOut, sameQuestions: [] });
+  }
+}
+
+/** Whether an answer, which is stored as a position, would now mean another option. */
+export const haveOptionsMoved = ({ options: before }: Prediction, { options }: Prediction): boolean =>
+  before.length !== options.length ||
+  options.some((option, at) => option !== before[at] && before.includes(option));
+
+/** A step's question as students have it, if it has changed and the author has yet to say whether it is the same. */
+export function findUnsettledQuestion(
+  { handedOut, sameQuestions }: Draft,
+  step: Step,
+): Prediction | undefined {
+  const { id, prediction } = step;
+  const earlier = handedOut
+    .flatMap(({ steps }) => steps)
+    .find((one) => one.id === id && one.prediction?.id === prediction?.id)?.prediction;
+  if (!prediction || !earlier || hashWording(earlier) === hashWording(prediction)) return undefined;
+  const isSettled = sameQuestions.includes(prediction.id ?? '') && !haveOptionsMoved(earlier, prediction);
+  return isSettled ? undefined : earlier;
+}
+
+/** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
+export function settleQuestion(id: string, index: number, isSame: boolean): void {
+  const draft = findDraft(id);
+  const prediction = draft?.lesson.steps[index].prediction;
+  if (!draft || !prediction?.id) return;
+  const { lesson, sameQuestions } = draft;
+  if (isSame) return writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, prediction.id] });
+  const replaced = { ...lesson.steps[index], prediction: { ...prediction, id: undefined } };
+  saveDraft(id, { ...lesson, steps: lesson.steps.with(index, replaced) });
+}
+
+/** A draft's versions for grading, newest first. An unsettled question counts as students have it. */
+export function listGradedVersions(draft: Draft): Lesson[] {
+  const steps = draft.lesson.steps.map((step) => ({
+    ...step,
+    prediction: findUnsettledQuestion(draft, step) ?? step.prediction,
+  }));
+  return [{ ...draft.lesson, steps }, ...draft.handedOut];
+}
+
+/** The steps that Undo can bring back, the latest last. They last until their notice is closed. */
+let deletedSteps: { draftId: string; index: number; step: Step }[] = [];
+
+function offerUndo(): void {
+  const deleted = deletedSteps.at(-1);
+  if (!deleted) return;
+  const { draftId, index, step } = deleted;
+  function restore(): void {
+    deletedSteps.pop();
+    const lesson = findDraft(draftId)?.lesson;
+    if (lesson) saveDraft(draftId, { ...lesson, steps: lesson.steps.toSpliced(index, 0, step) });
+    offerUndo();
+  }
+  const others = deletedSteps.length > 1 ? ` and ${deletedSteps.length - 1} more` : '';
   showNotice({
-    id: `deleted-${id}`,
-    text: `Deleted “${lesson.title}”.`,
-    action: { label: 'Undo', run: () => saveDraft(id, lesson) },
+    id: 'deleted-step',
+    text: `Deleted “${step.title}”${others}.`,
+    action: { label: 'Undo', run: restore },
+    onDismiss: () => (deletedSteps = []),
   });
 }
 
 export function deleteStep(id: string, lesson: Lesson, index: number): void {
-  const step = lesson.steps[index];
   saveDraft(id, { ...lesson, steps: lesson.steps.toSpliced(index, 1) });
-  function restore(): void {
-    const latest = draftStore.getState().get(id);
-    if (latest) saveDraft(id, { ...latest, steps: latest.steps.toSpliced(index, 0, step) });
-  }
-  showNotice({
-    id: 'deleted-step',
-    text: `Deleted “${step.title}”.`,
-    action: { label: 'Undo', run: restore },
-  });
+  deletedSteps.push({ draftId: id, index, step: lesson.steps[index] });
+  offerUndo();
 }

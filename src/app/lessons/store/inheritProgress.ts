@@ -1,22 +1,36 @@
-import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import { greatest, sort } from 'd3';
+import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
 import { packLesson } from '../../../teaching/lessons/links.ts';
-import { progressKey } from './progress.ts';
-import { identifyLesson } from './resultFile.ts';
-import { progressStore, updateProgress } from './storedProgress.ts';
-import { withSolvedRuns, workOf } from './work.ts';
+import { formerProgressKey } from './progress.ts';
+import {
+  currentLearner,
+  type OpenedLesson,
+  progressWork,
+  switchLearner,
+  updateProgress,
+} from './storedProgress.ts';
+import { countWork, workOf } from './work.ts';
 
 /**
- * Up to release 0.8, a lesson's progress was stored under a key that changed with the examples that it names. If it has
- * none under its own key, it takes that of the first of its `versions` that has any.
+ * Up to release 0.14, a shared lesson's progress was stored under a hash of its link. The file, the student's copy and
+ * each of the `versions` of its examples had another. Each becomes a learner's, and the fullest is continued.
  */
-export function inheritProgress(id: string, versions: readonly Lesson[]): void {
-  const stored = progressStore.getState();
-  const key = progressKey(id);
-  if (stored.has(key)) return;
-  for (const version of versions) {
-    const progress = stored.get(progressKey(packLesson(version)));
-    if (!progress) continue;
-    const work = withSolvedRuns(workOf(version, progress), identifyLesson(version).runs);
-    return updateProgress(key, () => ({ ...progress, work }));
+export function inheritProgress(opened: OpenedLesson, versions: readonly Lesson[] = []): void {
+  const { id, progressKey, lesson } = opened;
+  const stored = progressWork.store.getState();
+  if ([...stored.values()].every((progress) => progress.opened)) return;
+  const copies = [lesson, ...versions].flatMap((version) => [version, toStudentCopy(version)]);
+  const versionByKey = new Map(copies.map((version) => [formerProgressKey(packLesson(version)), version]));
+  versionByKey.set(formerProgressKey(id), lesson);
+  const found = [...versionByKey].filter(([key]) => stored.has(key) && !stored.get(key)?.opened);
+  if (found.length === 0) return;
+
+  function fullness(learner: string): number {
+    const progress = stored.get(learner);
+    return progress ? countWork(progress) : -1;
   }
+  const fullest = greatest([currentLearner(progressKey), ...found.map(([key]) => key)], fullness);
+  for (const [key, version] of sort(found, ([one]) => -fullness(one)))
+    updateProgress(opened, (progress) => ({ work: workOf(version, progress) }), key);
+  switchLearner(progressKey, fullest);
 }

@@ -4,14 +4,16 @@
  */
 import { invalidField } from '../../../document/links/fields.ts';
 import { containsProgram } from '../../../engine/contract/program.ts';
-import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
+import { type BuiltInLesson, type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../../teaching/lessons/library/index.ts';
 import { isStudentId, originalId, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
 import type { LoadedLesson } from '../../../teaching/lessons/load.ts';
 import { CODE_NOTICE } from '../../../programs/limits.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { showNotice } from '../../common/store/notices.ts';
-import { draftStore } from './drafts.ts';
+import { identifyLesson, lessonIdOf } from './identity.ts';
+import { inheritProgress } from './inheritProgress.ts';
+import type { OpenedLesson } from './storedProgress.ts';
 
 function reportNotices({ lesson, notices }: LoadedLesson): Lesson {
   const hasCode = lesson.steps.some(({ playground }) => containsProgram(playground));
@@ -20,15 +22,25 @@ function reportNotices({ lesson, notices }: LoadedLesson): Lesson {
   return lesson;
 }
 
+/** The file of a built-in lesson shares its progress with the lesson's address. */
+function progressKeyOf(lesson: Lesson): string {
+  const id = lessonIdOf(identifyLesson(lesson));
+  const isSame = (entry: BuiltInLesson): boolean =>
+    entry.lesson.title === lesson.title && lessonIdOf(identifyLesson(entry.lesson)) === id;
+  return builtInLessons.find(isSame)?.id ?? id;
+}
+
 /** Opens a built-in lesson by its id, or a packed one. */
-export async function openLesson(id: string): Promise<Lesson> {
+export async function openLesson(id: string): Promise<OpenedLesson> {
   if (id.startsWith(PACKED_PREFIX)) {
     const loaded = await callEditor((editor) => editor.loadPackedLesson(id));
-    if (loaded.named) (await import('./inheritProgress.ts')).inheritProgress(id, loaded.named.versions);
-    return reportNotices(loaded);
+    const opened = { id, progressKey: progressKeyOf(loaded.lesson), lesson: reportNotices(loaded) };
+    inheritProgress(opened, loaded.named?.versions);
+    return opened;
   }
-  const builtIn = builtInLessons.find((entry) => entry.id === originalId(id));
-  if (builtIn) return isStudentId(id) ? toStudentCopy(builtIn.lesson) : builtIn.lesson;
+  const progressKey = originalId(id);
+  const lesson = builtInLessons.find((entry) => entry.id === progressKey)?.lesson;
+  if (lesson) return { id, progressKey, lesson: isStudentId(id) ? toStudentCopy(lesson) : lesson };
   throw invalidField('lesson', id, `one of ${builtInLessons.map((entry) => entry.id).join(', ')}`);
 }
 
@@ -44,11 +56,4 @@ export async function publishDraft(draft: Lesson): Promise<string> {
   const id = packLesson(draft);
   await openLesson(id);
   return id;
-}
-
-/** The id of the draft that was published as this packed lesson. */
-export function findSourceDraft(id: string, title: string): string | undefined {
-  for (const [draftId, draft] of draftStore.getState())
-    if (draft.title === title && packLesson(draft) === id) return draftId;
-  return undefined;
 }

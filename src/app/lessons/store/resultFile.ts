@@ -6,76 +6,38 @@ import {
   listOf,
   oneOf,
   optional,
+  objectOf,
   optionalList,
+  recordOf,
   requireObject,
   shortText,
   wholeNumber,
 } from '../../../document/links/fields.ts';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
-import { type Lesson, MAX_STEPS, RESULT_FORMAT } from '../../../teaching/lessons/lesson.ts';
+import { RESULT_FORMAT } from '../../../teaching/lessons/lesson.ts';
 import { flag, object, readFields, readObject, title } from '../../../teaching/lessons/schema.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, MAX_ATTEMPTS } from './attempts.ts';
 import type { Changes } from './changes.ts';
-import { hashText, SKIPPED } from './progress.ts';
+import type { LessonIdentity } from './identity.ts';
+import { SKIPPED } from './progress.ts';
 import type { StepWork, Work } from './work.ts';
 
 const RESULT_VERSION = 1;
 
-/** A lesson and its copy for students have the same identity. */
-export interface LessonIdentity {
-  title: string;
-  /** A hash of the predictions, the goals and what may be changed. */
-  tasks: string;
-  /** A hash of the scenarios of challenges and exercises, which a new model revision may migrate. */
-  runs: string;
-}
-
-export interface StudentResult {
+export interface StudentResult extends Work {
   format: string;
   version: number;
   /** The revision of the simulation's models with which the student worked. */
   models: number;
   name: string;
   lesson: LessonIdentity;
-  /** How often Start over was pressed. */
-  restarts: number;
-  /** One per step. */
-  steps: readonly StepWork[];
 }
 
-/** A replacer for `JSON.stringify`, so that a hash does not depend on the order of keys. */
-const sortKeys = (_: string, value: unknown): unknown =>
-  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-
-const hashJson = (value: unknown): string => hashText(JSON.stringify(value, sortKeys));
-
-/** Texts, hints and notes are left out, so that correcting them does not orphan the files of a class. */
-export function identifyLesson(lesson: Lesson): LessonIdentity {
-  // Result files store these hashes, so the form of what is hashed must not change.
-  const tasks = lesson.steps.map(({ prediction, challenge, exercise, controls, actions }) => [
-    prediction && [prediction.prompt, prediction.options, prediction.answer],
-    challenge && [challenge.seconds, challenge.goals, controls, actions !== false],
-    exercise !== undefined,
-  ]);
-  const runs = lesson.steps.map(
-    ({ playground, challenge, exercise }) =>
-      (challenge ?? exercise) && [playground?.scenario, playground?.commands, playground?.view.check],
-  );
-  return { title: lesson.title, tasks: hashJson(tasks), runs: hashJson(runs) };
-}
-
-export function encodeResultFile(name: string, lesson: Lesson, { restarts, steps, models }: Work): string {
-  const identity = identifyLesson(lesson);
-  const result: StudentResult = {
-    format: RESULT_FORMAT,
-    version: RESULT_VERSION,
-    models: models ?? MODEL_REVISION,
-    name: name.trim(),
-    lesson: identity,
-    restarts,
-    steps: steps.map((step) => (step.runs === identity.runs ? { ...step, runs: undefined } : step)),
-  };
+export function encodeResultFile(name: string, lesson: LessonIdentity, work: Work): string {
+  const { restarts, start, steps, models = MODEL_REVISION } = work;
+  const header = { format: RESULT_FORMAT, version: RESULT_VERSION, models };
+  const result: StudentResult = { ...header, name: name.trim(), lesson, start, restarts, steps };
   return `${JSON.stringify(result, null, 2)}\n`;
 }
 
@@ -86,12 +48,18 @@ const measured: FieldRule = {
   expected: 'a number or null',
 };
 
+const answer: FieldRule = {
+  accepts: (value) => value === SKIPPED || wholeNumber.accepts(value),
+  expected: `the index of an option, or ${SKIPPED}`,
+};
+
 function checkStep(json: unknown, path: string): void {
   const { attempts, solution } = readObject<StepWork>(json, path, {
-    answer: optional({
-      accepts: (value) => value === SKIPPED || wholeNumber.accepts(value),
-      expected: `the index of an option, or ${SKIPPED}`,
-    }),
+    id: optional(title),
+    question: optional(title),
+    answer: optional(answer),
+    otherAnswers: optional(recordOf(answer, 'an object of answers')),
+    task: optional(shortText),
     attempts: optional(list),
     isSolved: flag,
     runs: optional(shortText),
@@ -130,11 +98,16 @@ export function readResult(json: unknown): StudentResult {
     models: wholeNumber,
     name: title,
     lesson: object,
+    start: optional(objectOf({ browser: shortText, number: wholeNumber })),
     restarts: wholeNumber,
     steps: list,
   });
-  readObject<LessonIdentity>(result.lesson, 'lesson', { title, tasks: shortText, runs: shortText });
-  for (const [index, step] of optionalList(result.steps, 'steps', MAX_STEPS).entries())
-    checkStep(step, `steps.${index}`);
+  readObject<LessonIdentity>(result.lesson, 'lesson', {
+    id: optional(title),
+    title,
+    tasks: shortText,
+    runs: shortText,
+  });
+  for (const [index, step] of result.steps.entries()) checkStep(step, `steps.${index}`);
   return result;
 }

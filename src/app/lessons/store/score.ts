@@ -1,6 +1,6 @@
-import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import type { Progress } from './progress.ts';
-import { workOf } from './work.ts';
+import { countWork, workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
@@ -24,4 +24,28 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
   if (answered > 0) sentences.push(`You predicted ${correct} of ${answered} correctly.`);
   if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks}.`);
   return sentences.join(' ');
+}
+
+/**
+ * The marks that would be handed in. A presentation that shows other answers is a lecturer's repeat, and gets no score
+ * from the rehearsal.
+ */
+export function describeMarks(lesson: Lesson, stored: Progress, shown: Progress): string {
+  const first = workOf(lesson, stored).steps;
+  const isRepeat = workOf(lesson, shown).steps.some(
+    ({ answer }, index) => answer !== undefined && answer !== first[index].answer,
+  );
+  return isRepeat || countWork(shown) === 0 ? '' : describeScore(lesson, stored);
+}
+
+/** How many of the reader's guesses in a tour were right. Empty if there were none. */
+export function describeGuesses({ steps }: Lesson, answers: Progress['answers']): string {
+  const verdicts = steps.flatMap((step, index) => {
+    const { guesses, rightGuess } = step.action ?? {};
+    const choice = answers[stepIdOf(step, index)];
+    return choice === undefined || rightGuess === undefined ? [] : guesses?.[choice] === rightGuess;
+  });
+  return verdicts.length > 0
+    ? `You guessed ${verdicts.filter(Boolean).length} of ${verdicts.length} right.`
+    : '';
 }

@@ -1,23 +1,101 @@
+/** Each learner's progress in each lesson. Several learners may share a browser, and one at a time is the current one. */
 import { isObject } from '../../../engine/contract/values.ts';
-import { showNotice } from '../../common/store/notices.ts';
+import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { storedRecords } from '../../common/store/storedRecords.ts';
+import { openCollection } from '../../common/store/work/collection.ts';
+import { newWorkId } from '../../common/store/work/items.ts';
+import { identifyLesson } from './identity.ts';
 import { noProgress, type Progress } from './progress.ts';
+import { encodeResultFile } from './resultFile.ts';
+import { countWork, isWork, workOf } from './work.ts';
 
-const records = storedRecords<Progress>(
-  'murmuration.lesson-progress.',
-  ({ step, answers, solved }) =>
+export interface OpenedLesson {
+  /** What opens it in an address. */
+  id: string;
+  /** What its progress is stored under. Its link, its file and its later versions have the same key. */
+  progressKey: string;
+  lesson: Lesson;
+}
+
+/** Progress that was stored before 0.15 under a hash has no address, until its lesson is opened again. */
+const isHash = (id: string): boolean => /^\d+-\d+$/.test(id);
+
+export const progressWork = openCollection<Progress>('progress', {
+  isValid: ({ step, answers, solved }) =>
     Number.isInteger(step) && Number(step) >= 0 && isObject(answers) && isObject(solved),
+  summarize: (progress, id) => ({
+    title: [progress.opened?.identity.title ?? `Lesson ${id}`, progress.name].filter(Boolean).join(', '),
+    tag: countWork(progress) > 0 ? undefined : 'minor',
+  }),
+  linkOf(id, progress) {
+    if (progress?.opened) return lessonLink(progress.opened.id);
+    return isHash(id) ? undefined : lessonLink(id);
+  },
+  toFile(progress) {
+    const { opened, work, name = 'Unnamed' } = progress;
+    return opened && isWork(work)
+      ? { extension: '.result.json', text: encodeResultFile(name, opened.identity, work) }
+      : { extension: '.progress.json', text: JSON.stringify(progress) };
+  },
+});
+
+interface Starts {
+  /** Random, and different for each lesson. */
+  browser: string;
+  /** How many learners have begun the lesson here. Deleting their progress does not lower it. */
+  count: number;
+  /** The id of the current learner's progress. Absent until a new learner has begun. */
+  current?: string;
+}
+
+/** By `progressKey`. */
+const starts = storedRecords<Starts>(
+  'murmuration.lesson-starts.',
+  ({ browser, count }) => typeof browser === 'string' && Number.isInteger(count),
 );
-let hasWarned = false;
 
-export const progressStore = records.store;
+export const startsStore = starts.store;
 
-export function updateProgress(key: string, change: (progress: Progress) => Partial<Progress>): void {
-  const progress = progressStore.getState().get(key) ?? noProgress;
-  if (records.write(key, { ...progress, ...change(progress) }) || hasWarned) return;
-  hasWarned = true;
-  showNotice({
-    id: 'lesson-progress',
-    text: 'This browser cannot store your answers, so a reload will clear them.',
+const startsOf = (key: string): Starts =>
+  startsStore.getState().get(key) ?? { browser: newWorkId(), count: 0 };
+
+/** The id of the current learner's progress, which may not exist yet. Two tabs arrive at the same id. */
+export function currentLearner(key: string): string {
+  const { current, count } = startsOf(key);
+  if (current !== undefined && progressWork.store.getState().has(current)) return current;
+  return count === 0 ? key : `${key}.${count + 1}`;
+}
+
+export const currentProgress = (key: string): Progress =>
+  progressWork.store.getState().get(currentLearner(key)) ?? noProgress;
+
+/** The learners who have done something in a lesson, with the ids of their progress. */
+export const listLearners = (key: string, stored = progressWork.store.getState()): [string, Progress][] =>
+  [...stored].filter(
+    ([id, progress]) => (progress.opened?.progressKey ?? id) === key && countWork(progress) > 0,
+  );
+
+/** Without the id of a learner's progress, it starts as someone else. */
+export const switchLearner = (key: string, current?: string): void =>
+  void starts.write(key, { ...startsOf(key), current });
+
+export function updateProgress(
+  { id, progressKey, lesson }: OpenedLesson,
+  change: (progress: Progress) => Partial<Progress>,
+  learner = currentLearner(progressKey),
+): void {
+  const before = progressWork.store.getState().get(learner) ?? noProgress;
+  const progress = { ...before, ...change(before) };
+  const work = workOf(lesson, progress);
+  if (!work.start) {
+    const { browser, count } = startsOf(progressKey);
+    work.start = { browser, number: count + 1 };
+    starts.write(progressKey, { browser, count: count + 1, current: learner });
+  }
+  progressWork.save(learner, {
+    ...progress,
+    work,
+    opened: { id, progressKey, identity: identifyLesson(lesson) },
   });
 }

@@ -1,21 +1,30 @@
 /** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
-import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
+import { type Lesson, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
 import { attemptOf, type ChallengeResult } from './challenge.ts';
 import { type Changes, changesOf } from './changes.ts';
-import { MAX_SOLUTION_LENGTH, type Progress } from './progress.ts';
+import { hashTask, hasTask, identifyLesson, questionIdOf } from './identity.ts';
+import type { Progress } from './progress.ts';
 
 export interface StepWork {
-  /** The first answer to the prediction. */
+  /** The step's id. Releases up to 0.14 went by its position. */
+  id?: string;
+  /** The id of the step's prediction. */
+  question?: string;
+  /** The first answer to it. */
   answer?: number;
+  /** The first answers to the questions that the step has in other versions of the lesson, by their ids. */
+  otherAnswers?: Readonly<Record<string, number>>;
+  /** The hash of the challenge or exercise, as it was when it was solved. */
+  task?: string;
   /** The reader's own presses of Check. */
   attempts?: readonly CheckedAttempt[];
   isSolved?: boolean;
-  /** The hash of the lesson's scenarios when it was solved. A result file has it only if they have changed since. */
+  /** Releases up to 0.14 recorded the hash of all the lesson's scenarios in place of `task`. */
   runs?: string;
   /** The changes with which the challenge was first solved. */
   solution?: Changes;
@@ -28,12 +37,14 @@ export interface StepWork {
 }
 
 export interface Work {
-  /** One per step. */
+  /** One per step, and then those of steps that only other versions of the lesson have. */
   steps: readonly StepWork[];
   /** How often Start over was pressed. */
   restarts: number;
   /** The revision of the models when the first task was solved, which may be before an upgrade. */
   models?: number;
+  /** A random id of the browser, and how many learners had begun the lesson there, with this one. */
+  start?: { browser: string; number: number };
 }
 
 /** Solutions that were stored without a revision are from this one at the latest. */
@@ -57,49 +68,92 @@ export function programOf(scenario: Scenario): Choice | undefined {
 /** Rebuilds the work from progress that was stored without any, and so has only the latest answer and solution. */
 function migrateStep(step: Step, index: number, progress: Progress): StepWork {
   const { playground, challenge, exercise } = step;
-  const run = progress.solutions?.[index];
+  const id = stepIdOf(step, index);
+  const run = progress.solutions?.[id];
   return {
-    answer: progress.answers[index],
-    attempts: progress.attempts?.[index],
-    isSolved: progress.solved[index],
+    id,
+    answer: progress.answers[id],
+    attempts: progress.attempts?.[id],
+    isSolved: progress.solved[id],
     solution: challenge && playground && run && changesOf(step, playground, attemptOf(playground, run)),
     program: exercise && run && programOf(run.scenario),
   };
 }
 
-const isWork = (json: unknown): json is Work =>
+export const isWork = (json: unknown): json is Work =>
   isObject(json) && Array.isArray(json.steps) && Number.isInteger(json.restarts);
 
-/** The reader's work, without what does not fit the lesson. Storage may be damaged, or older than the lesson. */
-export function workOf(lesson: Lesson, progress: Progress): Work {
-  const stored = isWork(progress.work) ? progress.work : undefined;
-  const steps = lesson.steps.map((step, index): StepWork => {
-    const work = stored ? stored.steps.at(index) : migrateStep(step, index, progress);
-    // The stored answer must still be one of the prediction's options, or else `SKIPPED`, which is negative.
-    const { prediction } = step;
-    const isValid = prediction && work?.answer !== undefined && work.answer < prediction.options.length;
-    return {
-      ...work,
-      answer: isValid ? work.answer : undefined,
-      attempts: step.challenge && readAttempts(work?.attempts, step.challenge),
-    };
-  });
-  const models = hasSolution(steps) ? (stored?.models ?? UNRECORDED_REVISION) : undefined;
-  return { steps, restarts: stored?.restarts ?? 0, models };
+/** How many steps the reader has answered, tried or taken help with. */
+export function countWork({ work, answers, solved }: Progress): number {
+  const isBegun = ({ answer, otherAnswers, attempts, isSolved, sawHint, sawSolution }: StepWork): boolean =>
+    answer !== undefined ||
+    Boolean(otherAnswers ?? attempts?.length) ||
+    Boolean(isSolved ?? sawHint ?? sawSolution);
+  const shown = Object.keys({ ...answers, ...solved }).length;
+  return Math.max(shown, isWork(work) ? work.steps.filter(isObject).filter(isBegun).length : 0);
 }
 
-function afterEvent(step: StepWork, event: WorkEvent): StepWork {
+/** Work that names no question or task was done on the step's own. `runs` is the hash of the lesson's scenarios. */
+function fitStep(step: Step, work: StepWork, runs: string): StepWork {
+  const question = step.prediction && questionIdOf(step.prediction);
+  const answers = new Map(Object.entries(work.otherAnswers ?? {}));
+  const asked = work.question ?? question;
+  if (asked !== undefined && work.answer !== undefined) answers.set(asked, work.answer);
+  const answer = answers.get(question ?? '');
+  answers.delete(question ?? '');
+  const wasSolvedOnOther = work.isSolved && (work.task !== undefined || (work.runs ?? runs) !== runs);
+  return {
+    ...work,
+    question,
+    answer,
+    otherAnswers: answers.size > 0 ? Object.fromEntries(answers) : undefined,
+    attempts: step.challenge && readAttempts(work.attempts, step.challenge),
+    ...(!wasSolvedOnOther && { task: hasTask(step) ? hashTask(step) : undefined, runs: undefined }),
+  };
+}
+
+/** Puts work that may be from another version of the lesson in the order of its steps. Nothing is dropped. */
+export function fitSteps(lesson: Lesson, steps: readonly StepWork[], runs: string): StepWork[] {
+  const byId = new Map(steps.map((work, index) => [stepIdOf({ ...work }, index), work]));
+  const own = lesson.steps.map((step, index) => {
+    const id = stepIdOf(step, index);
+    const work = byId.get(id);
+    byId.delete(id);
+    return fitStep(step, { id, ...work }, runs);
+  });
+  return [...own, ...[...byId].map(([id, work]) => ({ id, ...work }))];
+}
+
+export function workOf(lesson: Lesson, progress: Progress): Work {
+  const stored = isWork(progress.work) ? progress.work : undefined;
+  const earlier = stored?.steps ?? lesson.steps.map((step, index) => migrateStep(step, index, progress));
+  const steps = fitSteps(lesson, earlier, identifyLesson(lesson).runs);
+  const models = hasSolution(steps) ? (stored?.models ?? UNRECORDED_REVISION) : undefined;
+  return { steps, restarts: stored?.restarts ?? 0, models, start: stored?.start };
+}
+
+/** The option to show as chosen. A step whose question was replaced is open again. */
+export function shownAnswer(lesson: Lesson, progress: Progress, index: number): number | undefined {
+  const { id = '', answer, otherAnswers } = workOf(lesson, progress).steps[index];
+  const latest = progress.answers[id];
+  // With several questions, the latest answer may be to another of them.
+  return otherAnswers && latest !== undefined ? answer : latest;
+}
+
+/** The first solution stays, unless the reader solves another version of the task. */
+function afterEvent(step: StepWork, task: string, event: WorkEvent): StepWork {
+  const isSettled = step.isSolved && step.task === task;
+  const solved = { ...step, isSolved: true, task, runs: undefined };
   switch (event.kind) {
     case 'answered':
       return { ...step, answer: step.answer ?? event.answer };
     case 'checked': {
       const attempts = withAttempt(step.attempts ?? [], event.settings, event.result);
-      if (step.isSolved || !event.result.isSolved) return { ...step, attempts };
-      const fits = JSON.stringify(event.changes).length <= MAX_SOLUTION_LENGTH;
-      return { ...step, attempts, isSolved: true, solution: fits ? event.changes : undefined };
+      if (isSettled || !event.result.isSolved) return { ...step, attempts };
+      return { ...solved, attempts, solution: event.changes };
     }
     case 'passed':
-      return step.isSolved ? step : { ...step, isSolved: true, program: event.program };
+      return isSettled ? step : { ...solved, program: event.program };
     case 'sawHint':
       return step.isSolved ? step : { ...step, sawHint: true };
     case 'sawSolution':
@@ -110,13 +164,7 @@ function afterEvent(step: StepWork, event: WorkEvent): StepWork {
   }
 }
 
-export function withEvent(work: Work, index: number, event: WorkEvent): Work {
-  const steps = work.steps.with(index, afterEvent(work.steps[index], event));
+export function withEvent(lesson: Lesson, work: Work, index: number, event: WorkEvent): Work {
+  const steps = work.steps.with(index, afterEvent(work.steps[index], hashTask(lesson.steps[index]), event));
   return { ...work, steps, models: hasSolution(steps) ? (work.models ?? MODEL_REVISION) : undefined };
 }
-
-/** Notes the hash of the lesson's scenarios on the solved steps that have none yet. */
-export const withSolvedRuns = (work: Work, runs: string): Work => ({
-  ...work,
-  steps: work.steps.map((step) => (step.isSolved ? { runs, ...step } : step)),
-});

@@ -16,7 +16,11 @@ interface FormerStore {
   defaults?: object;
 }
 
-const formerStores: readonly FormerStore[] = [{ prefix: 'murmuration.program-draft.', kind: 'program' }];
+const formerStores: readonly FormerStore[] = [
+  { prefix: 'murmuration.lesson-draft.', kind: 'lesson', defaults: { models: 1 } },
+  { prefix: 'murmuration.lesson-progress.', kind: 'progress' },
+  { prefix: 'murmuration.program-draft.', kind: 'program' },
+];
 
 async function adoptRecord(key: string, { prefix, kind, defaults }: FormerStore): Promise<void> {
   const text = localStorage.getItem(key) ?? '';

@@ -11,21 +11,22 @@ import { releasedLessons } from '../../../../teaching/lessons/released.ts';
 import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
+import { askBeforeUnload } from '../../../common/store/work/collection.ts';
 import { checkInWorkers } from '../../../playground/code/store/checkPool.ts';
 import { withProgram } from '../../../playground/code/store/programRun.ts';
 import { callEditor } from '../../../playground/store/editorClient.ts';
 import { completeCatalog } from '../../../playground/store/catalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
-import { draftStore } from '../../store/drafts.ts';
+import { listDrafts, listGradedVersions } from '../../store/drafts.ts';
 import { runAdjustments, runCheck } from '../../store/runCheck.ts';
-import { solutionKey, type Verifications } from './grades.ts';
+import type { Verifications } from './grades.ts';
 import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
 import { buildRoster, type Roster } from './roster.ts';
 import { type Runners, verifySolution } from './verify.ts';
 
 interface ClassResults {
   files: readonly ResultFile[];
-  /** Lessons that were dropped with the files, also with each earlier version of the examples that they name. */
+  /** Lessons that were dropped with the files, the latest first, also with each earlier version of the examples that they name. */
   lessons: readonly Lesson[];
   /** Files that could not be read. */
   unread: readonly Problem[];
@@ -73,6 +74,8 @@ const noResults: ClassResults = {
 
 export const classStore = createStore<ClassResults>(() => noResults);
 
+askBeforeUnload(() => classStore.getState().files.length > 0);
+
 let verifying = new AbortController();
 
 export function cancelVerifying(): void {
@@ -98,22 +101,19 @@ export function listUnverified(
   { withExercises }: Scope,
 ): Map<string, Verify> {
   const pending = new Map<string, Verify>();
-  for (const [index, step] of roster.lesson?.steps.entries() ?? []) {
-    const isWanted = step.challenge ?? (withExercises && step.exercise);
-    if (!isWanted) continue;
-    for (const { result, solvedSteps } of roster.students) {
-      const key = solutionKey(result, index);
-      const work = result.steps[index];
-      if (!work.isSolved || verifications.has(key)) continue;
-      pending.set(key, (cancel) =>
-        verifySolution(solvedSteps[index], work, result.models, pageRunners, cancel),
-      );
+  for (const { result, marks } of roster.students)
+    for (const { work, task } of marks) {
+      if (!task || !work.isSolved || verifications.has(task.solutionKey)) continue;
+      if (task.step.challenge ?? withExercises)
+        pending.set(task.solutionKey, (cancel) =>
+          verifySolution(task.step, work, result.models, pageRunners, cancel),
+        );
     }
-  }
   return pending;
 }
 
-export async function verifyAll(scope: Scope): Promise<void> {
+/** Resolves to false if it was cancelled. */
+export async function verifyAll(scope: Scope): Promise<boolean> {
   cancelVerifying();
   verifying = new AbortController();
   const { signal } = verifying;
@@ -121,18 +121,23 @@ export async function verifyAll(scope: Scope): Promise<void> {
   for (const [done, [key, verify]] of pending.entries()) {
     classStore.setState({ progress: { done, total: pending.length } });
     const verification = await verify(signal).catch(() => undefined);
-    if (!verification || signal.aborted) return;
+    if (!verification || signal.aborted) return false;
     classStore.setState(({ verifications }) => ({
       verifications: new Map(verifications).set(key, verification),
     }));
   }
   classStore.setState({ progress: null });
+  return true;
 }
 
-/** The drafts that some file names, as students received them. An incomplete draft was never handed out. */
+/** Every version of the drafts that some file names, as students received it. An incomplete one is left out. */
 async function loadDrafts(files: readonly ResultFile[]): Promise<Lesson[]> {
-  const titles = new Set(files.map(({ result }) => result.lesson.title));
-  const drafts = [...draftStore.getState().values()].filter(({ title }) => titles.has(title));
+  const isNamed = ({ id, title }: Lesson): boolean =>
+    files.some(({ result: { lesson } }) => lesson.id === id || lesson.title === title);
+  const drafts = listDrafts()
+    .map(([, draft]) => listGradedVersions(draft))
+    .filter((versions) => versions.some(isNamed))
+    .flat();
   const loaded = await Promise.allSettled(
     drafts.map((draft) => callEditor(async (editor) => editor.loadPackedLesson(packLesson(draft)))),
   );
@@ -146,7 +151,7 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   for (const file of lessonFiles) {
     try {
       const { lesson, named } = await callEditor((editor) => editor.loadLessonFile(file));
-      added.push(lesson, ...(named?.versions ?? []));
+      added.unshift(lesson, ...(named?.versions ?? []));
     } catch (error) {
       problems.push({ fileName: file.name, text: errorText(error).replace(`${file.name}: `, '') });
     }
@@ -155,11 +160,10 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   cancelVerifying();
   classStore.setState((before) => {
     const files = [...before.files, ...results];
-    const lessons = [...before.lessons, ...added];
+    const lessons = [...added, ...before.lessons];
     const builtIn = builtInLessons.map(({ lesson }) => lesson);
     const roster = buildRoster(files, [...lessons, ...builtIn, ...drafts, ...releasedLessons]);
-    const verifications = roster.lesson === before.roster.lesson ? before.verifications : new Map();
-    return { files, lessons, unread: [...before.unread, ...problems], roster, verifications };
+    return { files, lessons, unread: [...before.unread, ...problems], roster };
   });
   void verifyAll({ withExercises: false });
 }

@@ -1,12 +1,13 @@
 /** Scores from result files, for the table of students and the gradebook. */
 import { type Challenge, type Lesson, letterOf, type Step } from '../../../../teaching/lessons/lesson.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
-import type { CheckedAttempt } from '../../store/attempts.ts';
+import { type CheckedAttempt, readAttempts } from '../../store/attempts.ts';
 import { meetsGoal } from '../../store/challenge.ts';
+import { hasTask } from '../../store/identity.ts';
 import { SKIPPED } from '../../store/progress.ts';
-import type { StudentResult } from '../../store/resultFile.ts';
 import type { StepWork } from '../../store/work.ts';
-import type { ResultFile } from './readFiles.ts';
+import type { Mark } from './marks.ts';
+import type { Student } from './roster.ts';
 
 export interface Verification {
   outcome: 'verified' | 'failed' | 'not verified';
@@ -16,19 +17,8 @@ export interface Verification {
 /** By `solutionKey`. */
 export type Verifications = ReadonlyMap<string, Verification>;
 
-/** Students who hand in the same solution share one run. */
-export function solutionKey({ models, lesson, steps }: StudentResult, index: number): string {
-  return JSON.stringify([
-    models,
-    lesson,
-    index,
-    steps[index].runs,
-    steps[index].solution,
-    steps[index].program,
-  ]);
-}
-
-export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
+/** Stands for a question or a task that is left out of a student's total. */
+const OMITTED = 'Earlier version';
 
 /** Only the latest attempts are stored, so the last one's number counts them all. */
 export const countAttempts = ({ attempts }: StepWork): number => attempts?.at(-1)?.number ?? 0;
@@ -45,26 +35,25 @@ export interface TaskGrade {
   reason?: string;
 }
 
-export function gradeTask(result: StudentResult, index: number, verifications: Verifications): TaskGrade {
-  const work = result.steps[index];
+export function gradeTask({ work, task }: Mark, verifications: Verifications): TaskGrade {
+  if (!task) return { label: OMITTED, isVerified: false };
   if (!work.isSolved)
     return { label: work.attempts?.length || work.program ? 'Not solved' : 'Not tried', isVerified: false };
-  const { outcome = 'not verified', reason } = verifications.get(solutionKey(result, index)) ?? {};
+  const { outcome = 'not verified', reason } = verifications.get(task.solutionKey) ?? {};
   return { label: outcomeLabels[outcome], isVerified: outcome === 'verified', reason };
 }
 
 /** The attempts for the class's chart. One that claims to meet the goals needs a verified solution. */
 export function listCredibleAttempts(
-  { goals }: Challenge,
-  result: StudentResult,
-  index: number,
+  challenge: Challenge,
+  mark: Mark,
   verifications: Verifications,
 ): readonly CheckedAttempt[] {
-  const { attempts = [] } = result.steps[index];
-  if (gradeTask(result, index, verifications).isVerified) return attempts;
+  const attempts = readAttempts(mark.work.attempts, challenge);
+  if (gradeTask(mark, verifications).isVerified) return attempts;
   return attempts.filter(
     ({ isSolved, values }) =>
-      !isSolved && !goals.every((goal, at) => meetsGoal(goal, values[at] ?? Number.NaN)),
+      !isSolved && !challenge.goals.every((goal, at) => meetsGoal(goal, values[at] ?? Number.NaN)),
   );
 }
 
@@ -72,70 +61,67 @@ export interface Score {
   correct: number;
   /** Verified solutions, without those that followed Hint or Show a solution. */
   solved: number;
+  /** How many of each count for this student. */
+  predictions: number;
+  tasks: number;
 }
 
-export function scoreOf({ steps }: Lesson, result: StudentResult, verifications: Verifications): Score {
-  const isCorrect = ({ prediction }: Step, index: number): boolean =>
-    prediction !== undefined && result.steps[index].answer === prediction.answer;
-  const isSolved = (step: Step, index: number): boolean =>
-    hasTask(step) &&
-    gradeTask(result, index, verifications).isVerified &&
-    !result.steps[index].sawHint &&
-    result.steps[index].sawSolution !== 'before solving';
-  return { correct: steps.filter(isCorrect).length, solved: steps.filter(isSolved).length };
+export function scoreOf({ marks }: Student, verifications: Verifications): Score {
+  const count = (test: (mark: Mark) => unknown): number => marks.filter(test).length;
+  const isUnaided = ({ sawHint, sawSolution }: StepWork): boolean =>
+    !sawHint && sawSolution !== 'before solving';
+  return {
+    correct: count(({ prediction }) => prediction?.isCorrect),
+    solved: count((mark) => gradeTask(mark, verifications).isVerified && isUnaided(mark.work)),
+    predictions: count(({ prediction }) => prediction),
+    tasks: count(({ task }) => task),
+  };
 }
 
-export function describeAnswer({ answer }: StepWork): string {
+export function describeAnswer({ prediction }: Mark): string {
+  if (!prediction) return OMITTED;
+  const { answer, isReplaced } = prediction;
   if (answer === undefined) return '';
-  return answer === SKIPPED ? 'Revealed' : letterOf(answer);
+  const choice = answer === SKIPPED ? 'Revealed' : letterOf(answer);
+  return isReplaced ? `${choice} (earlier question)` : choice;
 }
 
-type Column = [header: string, read: (result: StudentResult) => CsvCell];
+type Column = [header: string, read: (student: Student) => CsvCell];
 
-function stepColumns(
-  { prediction, challenge, exercise }: Step,
-  at: number,
-  verifications: Verifications,
-): Column[] {
-  const columns: Column[] = [];
-  if (prediction)
+function stepColumns(step: Step, at: number, verifications: Verifications): Column[] {
+  const columns: [string, (mark: Mark) => CsvCell][] = [];
+  if (step.prediction)
     columns.push(
-      ['answer', ({ steps }) => describeAnswer(steps[at])],
-      ['correct', ({ steps }) => Number(steps[at].answer === prediction.answer)],
+      ['answer', describeAnswer],
+      ['correct', ({ prediction }) => prediction && Number(prediction.isCorrect)],
     );
-  if (challenge ?? exercise)
+  if (hasTask(step))
     columns.push(
-      ['result', (result) => gradeTask(result, at, verifications).label],
-      ['saw the solution', ({ steps }) => steps[at].sawSolution],
+      ['result', (mark) => gradeTask(mark, verifications).label],
+      ['saw the solution', ({ work }) => work.sawSolution],
     );
-  if (challenge) columns.push(['attempts', ({ steps }) => countAttempts(steps[at])]);
-  return columns.map(([header, read]) => [`Step ${at + 1} ${header}`, read]);
+  if (step.challenge) columns.push(['attempts', ({ work }) => countAttempts(work)]);
+  return columns.map(([header, read]) => [`Step ${at + 1} ${header}`, ({ marks }) => read(marks[at])]);
 }
 
 /** A header, then one row per student. */
 export function toGradebook(
-  lesson: Lesson,
-  students: readonly ResultFile[],
+  { steps }: Lesson,
+  students: readonly Student[],
   verifications: Verifications,
 ): CsvCell[][] {
-  const { steps } = lesson;
-  const predictions = steps.filter(({ prediction }) => prediction).length;
+  const score = (part: keyof Score) => (student: Student) => scoreOf(student, verifications)[part];
   const columns: Column[] = [
-    ['Name', ({ name }) => name],
-    [`Correct predictions (of ${predictions})`, (result) => scoreOf(lesson, result, verifications).correct],
-    [
-      `Solved unaided (of ${steps.filter(hasTask).length})`,
-      (result) => scoreOf(lesson, result, verifications).solved,
-    ],
-    ['Times started over', ({ restarts }) => restarts],
+    ['Name', ({ result }) => result.name],
+    [`Correct predictions (of ${steps.filter(({ prediction }) => prediction).length})`, score('correct')],
+    [`Solved unaided (of ${steps.filter(hasTask).length})`, score('solved')],
+    ['Times started over', ({ result }) => result.restarts],
     ...steps.flatMap((step, index) => stepColumns(step, index, verifications)),
+    ['File', ({ fileName }) => fileName],
+    ['Hints used', ({ marks }) => marks.filter(({ work }) => work.sawHint).length],
+    ['Predictions that count', score('predictions')],
+    ['Tasks that count', score('tasks')],
+    ['Remarks', ({ remarks }) => remarks.join('; ')],
   ];
-  return [
-    [...columns.map(([header]) => header), 'File', 'Hints used'],
-    ...students.map(({ result, fileName }) => [
-      ...columns.map(([, read]) => read(result)),
-      fileName,
-      result.steps.filter(({ sawHint }) => sawHint).length,
-    ]),
-  ];
+  return [columns.map(([header]) => header), ...students.map((one) => columns.map(([, read]) => read(one)))];
 }

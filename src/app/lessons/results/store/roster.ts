@@ -1,42 +1,28 @@
 /** Decides which lesson a set of result files answers, and which of them count. */
-import { greatest, group } from 'd3';
-import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
-import type { Lesson, Step } from '../../../../teaching/lessons/lesson.ts';
-import { identifyLesson, type LessonIdentity, type StudentResult } from '../../store/resultFile.ts';
+import { greatest, group, sort } from 'd3';
+import type { Lesson } from '../../../../teaching/lessons/lesson.ts';
+import { hasTask, identifyLesson, type LessonIdentity, lessonIdOf } from '../../store/identity.ts';
+import type { StudentResult } from '../../store/resultFile.ts';
+import { createMarker, type Mark, type Version } from './marks.ts';
 import type { Problem, ResultFile } from './readFiles.ts';
 
 export interface Student extends ResultFile {
-  /** The version of the lesson that the student worked on. */
-  lesson: Lesson;
-  /** Its steps as they were when the student solved each, which may be before an example changed. */
-  solvedSteps: readonly Step[];
+  /** One for each step of the roster's lesson. */
+  marks: readonly Mark[];
+  /** Signs that the lesson may have been taken twice. */
+  remarks: readonly string[];
 }
 
-type KnownLesson = LessonIdentity & { lesson: Lesson };
-
 export interface Roster {
-  /** Absent if no file answers a known lesson. */
+  /** Its newest version. Absent if no file answers a known lesson. */
   lesson?: Lesson;
   /** In the order of their names. */
   students: Student[];
   problems: Problem[];
 }
 
-/**
- * The known lesson that a result file answers. `tasks` and `runs` are hashes of a lesson's tasks and scenarios.
- * Loading a lesson may migrate its scenarios, so a file from another model revision need not match them.
- */
-function findLesson(
-  { lesson: stated, models }: StudentResult,
-  known: readonly KnownLesson[],
-): Lesson | undefined {
-  const candidates = known.filter(({ title, tasks }) => title === stated.title && tasks === stated.tasks);
-  const exact = candidates.find(({ runs }) => runs === stated.runs);
-  return (exact ?? (models === MODEL_REVISION ? undefined : candidates.at(0)))?.lesson;
-}
-
-/** Versions of a lesson share a gradebook if they have the same columns and correct answers. */
-function gradebookKey({ title, steps }: Lesson): string {
+/** Versions of a lesson without an id share a gradebook if they have the same columns and correct answers. */
+function describeColumns({ title, steps }: Lesson): string {
   const columns = steps.map(({ prediction, challenge, exercise }) => [
     prediction && [prediction.options.length, prediction.answer],
     challenge?.goals.map(({ id }) => id),
@@ -45,78 +31,98 @@ function gradebookKey({ title, steps }: Lesson): string {
   return JSON.stringify([title, columns]);
 }
 
-function describeMismatch(title: string, chosen: Lesson | undefined, known: readonly Lesson[]): string {
-  if (title !== chosen?.title && chosen) return `from another lesson, “${title}”`;
-  return known.some((lesson) => lesson.title === title)
-    ? `from another version of “${title}”`
-    : `from “${title}”, which is not in this browser. Add its lesson file`;
-}
-
-/** Why a file's steps do not fit the lesson that it names, if they do not. That happens only if it was edited. */
-function findMisfit({ steps }: StudentResult, lesson: Lesson): string | undefined {
-  if (steps.length !== lesson.steps.length) return `${steps.length} steps; expected ${lesson.steps.length}`;
-  const index = lesson.steps.findIndex(({ prediction, challenge }, at) => {
-    const { answer, attempts } = steps[at];
-    const hasUnknownAnswer = answer !== undefined && answer >= (prediction?.options.length ?? 0);
-    const hasOtherGoals = attempts?.some(({ values }) => values.length !== challenge?.goals.length);
-    return hasUnknownAnswer || hasOtherGoals;
-  });
-  return index < 0 ? undefined : `step ${index + 1} does not fit the lesson`;
-}
-
-/** The known lesson that most files answer, and the version of it that each of those files answers. */
+/** The lesson that most files answer, its known versions, and the test for a file that belongs to it. */
 function chooseLesson(
   files: readonly ResultFile[],
-  known: readonly KnownLesson[],
-): { lesson?: Lesson; versions: Map<ResultFile, Lesson> } {
-  const answered = files.flatMap((file) => {
-    const lesson = findLesson(file.result, known);
-    return lesson ? [{ file, lesson }] : [];
-  });
-  const gradebooks = group(answered, ({ lesson }) => gradebookKey(lesson));
-  const largest = greatest(gradebooks.values(), ({ length }) => length) ?? [];
+  known: readonly Version[],
+): { lesson?: Lesson; versions: Version[]; includes(stated: LessonIdentity): boolean } {
+  const explicitIds = new Set(known.map(({ id }) => id));
+  const gradebookOf = (version: Version): string =>
+    explicitIds.has(lessonIdOf(version)) ? lessonIdOf(version) : describeColumns(version.lesson);
+  const gradebooks = new Map(known.map((version) => [lessonIdOf(version), gradebookOf(version)]));
+  const findGradebook = (stated: LessonIdentity): string | undefined => gradebooks.get(lessonIdOf(stated));
+  // An edit changes the id of a lesson that has no explicit one, and then only the title is left to go by.
+  const mayBe = (stated: LessonIdentity, { title }: Version): boolean =>
+    stated.id === undefined && stated.title === title && findGradebook(stated) === undefined;
+
+  const stated = files.map(({ result }) => result.lesson);
+  const largest = greatest(group(stated.filter(findGradebook), findGradebook), ([, { length }]) => length);
+  const namesake = known.find((version) => stated.some((one) => mayBe(one, version)));
+  const chosen = largest?.[0] ?? (namesake && gradebookOf(namesake));
+  const versions = known.filter((version) => gradebookOf(version) === chosen);
+  const answered = new Set(stated.map(lessonIdOf));
+  const newest =
+    versions.find((one) => one.id !== undefined || answered.has(lessonIdOf(one))) ?? versions.at(0);
   return {
-    lesson: known.find((version) => largest.some(({ lesson }) => lesson === version.lesson))?.lesson,
-    versions: new Map(largest.map(({ file, lesson }) => [file, lesson])),
+    lesson: newest?.lesson,
+    versions,
+    includes: (one) => versions.some((version) => findGradebook(one) === chosen || mayBe(one, version)),
   };
 }
 
-/** Lists the students of the lesson that most files belong to. Other files become problems. */
+function listRemarks(result: StudentResult, all: readonly StudentResult[]): string[] {
+  const { name, start } = result;
+  const others = all.filter((other) => other !== result);
+  const hasNamesake = others.some((other) => other.name.toLowerCase() === name.toLowerCase());
+  const neighbours = start ? others.filter((other) => other.start?.browser === start.browser) : [];
+  const twin = neighbours.find((other) => other.start?.number === start?.number);
+  const earlier = new Set(
+    neighbours.map((other) => other.start?.number ?? 0).filter((n) => n < (start?.number ?? 0)),
+  );
+  return [
+    hasNamesake && 'another file has this name',
+    twin && twin.name !== name && `the same start as ${twin.name}`,
+    start && start.number > 1 && `${ordinal(start.number)} start on this computer`,
+    start && earlier.size < start.number - 1 && 'an earlier start there was not handed in',
+  ].filter((remark) => typeof remark === 'string');
+}
+
+const ordinalRules = new Intl.PluralRules('en', { type: 'ordinal' });
+const suffixes: Partial<Record<Intl.LDMLPluralRule, string>> = { one: 'st', two: 'nd', few: 'rd' };
+const ordinal = (n: number): string =>
+  n === 2 ? 'second' : `${n}${suffixes[ordinalRules.select(n)] ?? 'th'}`;
+
+/**
+ * Lists the students of the lesson that most files belong to. Other files become problems. Of two known versions with
+ * the same revision, the one that comes first is the newer.
+ */
 export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
-  const identities = known.map((one) => ({ ...identifyLesson(one), lesson: one }));
-  const { lesson, versions } = chooseLesson(files, identities);
-  const students: Student[] = [];
+  const newestFirst = sort(known, ({ revision = 0 }) => -revision);
+  const { lesson, versions, includes } = chooseLesson(
+    files,
+    newestFirst.map((one) => ({ ...identifyLesson(one), lesson: one })),
+  );
   const problems: Problem[] = [];
-  const fileByContent = new Map<string, string>();
-  const fileByStudent = new Map<string, string>();
-
-  function findRefusal(file: ResultFile, content: string): string | undefined {
-    if (!lesson || !versions.has(file)) return describeMismatch(file.result.lesson.title, lesson, known);
-    const original = fileByContent.get(content);
-    return findMisfit(file.result, lesson) ?? (original && `a duplicate of ${original}`);
-  }
-
+  const fileByContent = new Map<string, ResultFile>();
   for (const file of files) {
     const { fileName, result } = file;
     const content = JSON.stringify(result);
-    const refusal = findRefusal(file, content);
-    const version = versions.get(file);
-    if (refusal || !version) {
-      problems.push({ fileName, text: `${refusal}. It is left out.` });
-      continue;
-    }
-    const namesake = fileByStudent.get(result.name.toLowerCase());
-    if (namesake) problems.push({ fileName, text: `the same name as in ${namesake}. Both are listed.` });
-    else fileByStudent.set(result.name.toLowerCase(), fileName);
-    fileByContent.set(content, fileName);
-    const solvedSteps = result.steps.map(({ runs }, index) => {
-      const earlier =
-        runs === undefined
-          ? undefined
-          : findLesson({ ...result, lesson: { ...result.lesson, runs } }, identities);
-      return (earlier ?? version).steps[index];
-    });
-    students.push({ ...file, lesson: version, solvedSteps });
+    const original = fileByContent.get(content);
+    let refusal = original && `a duplicate of ${original.fileName}`;
+    if (!lesson) refusal = `from “${result.lesson.title}”, which is not in this browser. Add its lesson file`;
+    else if (!includes(result.lesson)) refusal = `from another lesson, “${result.lesson.title}”`;
+    if (refusal) problems.push({ fileName, text: `${refusal}. It is left out.` });
+    else fileByContent.set(content, file);
+  }
+  if (!lesson) return { students: [], problems };
+
+  const mark = createMarker(lesson, versions);
+  const results = [...fileByContent.values()].map(({ result }) => result);
+  const students = [...fileByContent.values()].map(
+    (file): Student => ({ ...file, marks: mark(file.result), remarks: listRemarks(file.result, results) }),
+  );
+  for (const { fileName, result, marks } of students) {
+    const isKnown = versions.some(
+      ({ tasks, runs }) => tasks === result.lesson.tasks && runs === result.lesson.runs,
+    );
+    const lacksMark = lesson.steps.some(
+      (step, at) => (step.prediction && !marks[at].prediction) || (hasTask(step) && !marks[at].task),
+    );
+    if (lacksMark && !isKnown)
+      problems.push({
+        fileName,
+        text: 'from another version of the lesson. To grade all its steps, add that version’s file.',
+      });
   }
   students.sort((a, b) => a.result.name.localeCompare(b.result.name, 'en', { numeric: true }));
   return { lesson, students, problems };

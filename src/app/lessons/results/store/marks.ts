@@ -1,0 +1,110 @@
+/** Pairs what a student did in each step with the question and the task as that student had them. */
+import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
+import { type Lesson, type Step, stepIdOf } from '../../../../teaching/lessons/lesson.ts';
+import { hashTask, hasTask, type LessonIdentity, lessonIdOf, questionIdOf } from '../../store/identity.ts';
+import type { StudentResult } from '../../store/resultFile.ts';
+import { fitSteps, type StepWork } from '../../store/work.ts';
+
+export type Version = LessonIdentity & { lesson: Lesson };
+
+/** A part is absent if the student's version of the lesson lacked it, or is not known. It then counts for nothing. */
+export interface Mark {
+  work: StepWork;
+  prediction?: {
+    answer?: number;
+    isCorrect: boolean;
+    /** The answer is to a question that has since been replaced. */
+    isReplaced: boolean;
+  };
+  task?: {
+    /** The step on which to run the solution again. */
+    step: Step;
+    /** Students who hand in the same solution have the same key, and share one run. */
+    solutionKey: string;
+  };
+}
+
+const rulesOf = (task: string): string => task.split(' ')[0];
+
+/** Returns a function that gives a result one mark for each step of `lesson`. `versions` are newest first. */
+export function createMarker(
+  lesson: Lesson,
+  versions: readonly Version[],
+): (result: StudentResult) => Mark[] {
+  const known = [lesson, ...versions.map((version) => version.lesson)].flatMap(({ steps }) =>
+    steps.map((step, index) => ({
+      step,
+      id: stepIdOf(step, index),
+      question: step.prediction && questionIdOf(step.prediction),
+      task: hasTask(step) ? hashTask(step) : undefined,
+    })),
+  );
+
+  /** The newest question that was answered counts. Its newest version has the key, so a correction regrades everyone. */
+  function markPrediction(present: (typeof known)[number], work: StepWork): Mark['prediction'] {
+    const { question, answer, otherAnswers } = work;
+    const answers = new Map(Object.entries(otherAnswers ?? {}));
+    if (question !== undefined && answer !== undefined) answers.set(question, answer);
+    const ofStep = known.filter(({ id }) => id === present.id);
+    const newest = ofStep.find((one) => one.question !== undefined && answers.has(one.question));
+    const asked = newest?.question ?? [...answers.keys()].at(0) ?? question;
+    const given = answers.get(asked ?? '');
+    const key = newest?.step.prediction?.answer;
+    if (asked === undefined || (key === undefined && given !== undefined)) return undefined;
+    const isAnswered = given !== undefined;
+    return {
+      answer: given,
+      isCorrect: isAnswered && given === key,
+      isReplaced: isAnswered && asked !== present.question,
+    };
+  }
+
+  /** Loading a lesson may migrate its scenarios, so a file from another model revision need not match them. */
+  function findSolvedStep(
+    { lesson: stated, models }: StudentResult,
+    { id, task, runs }: StepWork,
+  ): Step | undefined {
+    const isMigrated = models !== MODEL_REVISION;
+    if (task !== undefined) {
+      const alike = known.filter((one) => one.task !== undefined && rulesOf(one.task) === rulesOf(task));
+      const migrated = isMigrated ? alike.find((one) => one.id === id) : undefined;
+      return (alike.find((one) => one.task === task) ?? migrated)?.step;
+    }
+    // Up to release 0.14, only the hashes of the whole lesson were recorded.
+    const alike = versions.filter(({ tasks }) => tasks === stated.tasks);
+    const version =
+      [...alike, ...versions].find((one) => one.runs === runs) ??
+      alike.find((one) => isMigrated || one.runs === stated.runs);
+    return version?.lesson.steps.find((step, index) => stepIdOf(step, index) === id);
+  }
+
+  function markTask(present: Step, work: StepWork, result: StudentResult): Mark['task'] {
+    if (!work.isSolved) return work.task === undefined ? undefined : { step: present, solutionKey: '' };
+    const step = findSolvedStep(result, work);
+    const task = known.find((one) => one.step === step)?.task;
+    return step && { step, solutionKey: JSON.stringify([result.models, task, work.solution, work.program]) };
+  }
+
+  /** A file from before release 0.15 names no steps. It gets their ids from the version that it answers. */
+  function listSteps({ lesson: stated, steps }: StudentResult): readonly StepWork[] {
+    if (steps.some(({ id }) => id !== undefined)) return steps;
+    const alike = versions.filter(
+      (one) => lessonIdOf(one) === lessonIdOf(stated) && one.tasks === stated.tasks,
+    );
+    const version = alike.find(({ runs }) => runs === stated.runs) ?? alike.at(0);
+    const withRuns = steps.map((step) => (step.isSolved ? { runs: stated.runs, ...step } : step));
+    return version ? fitSteps(version.lesson, withRuns, version.runs) : [];
+  }
+
+  return (result) => {
+    const steps = listSteps(result);
+    return known.slice(0, lesson.steps.length).map((present) => {
+      const work = steps.find(({ id }) => id === present.id) ?? {};
+      return {
+        work,
+        prediction: present.question === undefined ? undefined : markPrediction(present, work),
+        task: present.task === undefined ? undefined : markTask(present.step, work, result),
+      };
+    });
+  };
+}

@@ -1,0 +1,78 @@
+/** What makes a lesson, a step, a question and a task the same one after an edit. */
+import { isObject } from '../../../engine/contract/values.ts';
+import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
+
+/** One version of a lesson. Its copy for students has the same identity. */
+export interface LessonIdentity {
+  id?: string;
+  title: string;
+  /** A hash of the predictions, the goals and what may be changed. */
+  tasks: string;
+  /** A hash of the scenarios of challenges and exercises, which a new model revision may migrate. */
+  runs: string;
+}
+
+export function hashText(text: string): string {
+  let hash = 0;
+  for (let index = 0; index < text.length; index++)
+    hash = (Math.imul(hash, 31) + text.charCodeAt(index)) >>> 0;
+  return `${text.length}-${hash}`;
+}
+
+/** A replacer for `JSON.stringify`, so that a hash does not depend on the order of keys. */
+const sortKeys = (_: string, value: unknown): unknown =>
+  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
+
+// Result files store these hashes, so the form of what is hashed must not change.
+const hashJson = (value: unknown): string => hashText(JSON.stringify(value, sortKeys));
+
+export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
+
+export const isGraded = (step: Step): boolean => step.prediction !== undefined || hasTask(step);
+
+const runOf = ({ playground }: Step): unknown[] => [
+  playground?.scenario,
+  playground?.commands,
+  playground?.view.check,
+];
+
+export function identifyLesson({ id, title, steps }: Lesson): LessonIdentity {
+  const tasks = steps.map(({ prediction, challenge, exercise, controls, actions }) => [
+    prediction && [prediction.prompt, prediction.options, prediction.answer],
+    challenge && [challenge.seconds, challenge.goals, controls, actions !== false],
+    exercise !== undefined,
+  ]);
+  const runs = steps.map((step) => (hasTask(step) ? runOf(step) : undefined));
+  return { id, title, tasks: hashJson(tasks), runs: hashJson(runs) };
+}
+
+export const lessonIdOf = ({ id, title, tasks }: LessonIdentity): string => id ?? hashJson([title, tasks]);
+
+export const hashWording = ({ prompt, options }: Prediction): string => hashJson([prompt, options]);
+
+export const questionIdOf = (prediction: Prediction): string => prediction.id ?? hashWording(prediction);
+
+/** Two hashes of a step's challenge or exercise, joined by a space: of its rules, and of its scenario. */
+export function hashTask(step: Step): string {
+  const { challenge, controls, actions } = step;
+  const bounds = challenge?.goals.map(({ kind, id, atLeast, atMost, since }) => [
+    kind,
+    id,
+    atLeast,
+    atMost,
+    since,
+  ]);
+  const rules = challenge ? [challenge.seconds, bounds, controls, actions !== false] : 'exercise';
+  return `${hashJson(rules)} ${hashJson(runOf(step))}`;
+}
+
+/** Writes down the ids that follow from a lesson's content and order, so that an edit no longer changes them. */
+export const withFrozenIds = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  id: lessonIdOf(identifyLesson(lesson)),
+  steps: lesson.steps.map(({ prediction, ...step }, index) => ({
+    ...step,
+    id: stepIdOf(step, index),
+    ...(prediction && { prediction: { ...prediction, id: questionIdOf(prediction) } }),
+  })),
+});

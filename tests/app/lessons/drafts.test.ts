@@ -1,0 +1,123 @@
+import { beforeEach, describe, expect, it } from 'vitest';
+import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
+import { packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
+import { stubBrowser } from '../fakeBrowser.ts';
+
+stubBrowser();
+const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
+const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
+const { findItem } = await import('../../../src/app/common/store/work/items.ts');
+const drafts = await import('../../../src/app/lessons/store/drafts.ts');
+const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/store/identity.ts');
+const { inheritProgress } = await import('../../../src/app/lessons/store/inheritProgress.ts');
+const { formerProgressKey } = await import('../../../src/app/lessons/store/progress.ts');
+const { beginSitting } = await import('../../../src/app/lessons/store/sitting.ts');
+const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
+const { workOf } = await import('../../../src/app/lessons/store/work.ts');
+
+const prediction = { prompt: 'Wich?', options: ['Sooner', 'Later'], answer: 1 };
+const lesson: Lesson = { title: 'Quorums', steps: ['A', 'B', 'C'].map((title) => ({ title, prediction })) };
+const draftOf = (id: string) => new Map(drafts.listDrafts()).get(id) ?? expect.unreachable('No draft.');
+const titlesOf = (id: string) => draftOf(id).lesson.steps.map(({ title }) => title);
+const takeNoticeAction = () => noticeStore.getState().notices.at(-1)?.action?.run();
+
+beforeEach(() => noticeStore.setState({ notices: [] }));
+
+describe('a draft', () => {
+  it('gets every deleted step back in its place', () => {
+    const id = drafts.createDraft(lesson);
+    for (const index of [1, 1]) drafts.deleteStep(id, draftOf(id).lesson, index);
+    expect(titlesOf(id)).toEqual(['A']);
+    takeNoticeAction();
+    takeNoticeAction();
+    expect(titlesOf(id)).toEqual(['A', 'B', 'C']);
+  });
+
+  it('gives a duplicated step its own id, and a file with a repeated id is refused', () => {
+    const id = drafts.createDraft(lesson);
+    const [first] = draftOf(id).lesson.steps;
+    drafts.saveDraft(id, { ...draftOf(id).lesson, steps: [first, first] });
+    expect(draftOf(id).lesson.steps.map((step) => step.id === first.id)).toEqual([true, false]);
+    const step = { id: 'same', title: 'A', overview: { agents: 1 } };
+    const file = { format: 'murmuration-lesson', version: 1, title: 'Copied', steps: [step, step] };
+    expect(() => loadLesson(file)).toThrow('Step 2: id: "same"; expected an id that no other step has');
+  });
+
+  it('asks once whether a question that was handed out is the same, and again if its options move', () => {
+    const id = drafts.createDraft(lesson);
+    function isAskedAfter(change: object): boolean {
+      const { lesson: own } = draftOf(id);
+      const step = { ...own.steps[0], prediction: { ...own.steps[0].prediction!, ...change } };
+      drafts.saveDraft(id, { ...own, steps: [step] });
+      return drafts.findUnsettledQuestion(draftOf(id), step) !== undefined;
+    }
+    expect(isAskedAfter({ prompt: 'Wich one?' })).toBe(false);
+    drafts.handOut(draftOf(id).lesson);
+    expect([{ answer: 0 }, { prompt: 'Which?' }].map(isAskedAfter)).toEqual([false, true]);
+    drafts.settleQuestion(id, 0, true);
+    expect([{ prompt: 'Which one?' }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([
+      false,
+      true,
+    ]);
+  });
+
+  it('of someone else’s lesson is a new lesson, unless its author says otherwise', () => {
+    const theirs = { ...lesson, id: 'theirs' };
+    const id = drafts.draftForEditing(packLesson(theirs), theirs);
+    expect(draftOf(id).lesson.id).not.toBe('theirs');
+    takeNoticeAction();
+    expect(draftOf(id).lesson.id).toBe('theirs');
+    expect(drafts.draftForEditing(packLesson(theirs), theirs)).toBe(id);
+  });
+});
+
+describe('what release 0.14 stored', () => {
+  it('as a draft keeps its identity through an edit, and counts as handed out', async () => {
+    localStorage.setItem('murmuration.lesson-draft.old', JSON.stringify(lesson));
+    await adoptFormerRecords();
+    drafts.saveDraft('old', { ...draftOf('old').lesson, title: 'Renamed' });
+    expect(draftOf('old')).toMatchObject({
+      lesson: { id: lessonIdOf(identifyLesson(lesson)), models: 1 },
+      handedOut: [lesson],
+    });
+  });
+
+  it('as progress by link and by file is kept twice, and the fuller is continued', async () => {
+    const [link, file] = [toStudentCopy(lesson), lesson].map(packLesson);
+    const store = (id: string, answers: object) =>
+      localStorage.setItem(
+        `murmuration.lesson-progress.${formerProgressKey(id)}`,
+        JSON.stringify({ step: 0, answers, solved: {} }),
+      );
+    store(link, { 0: 0, 1: 1 });
+    store(file, { 0: 1 });
+    await adoptFormerRecords();
+    inheritProgress({ id: file, progressKey: 'quorums', lesson });
+    expect(learners.listLearners('quorums')).toHaveLength(2);
+    expect(workOf(lesson, learners.currentProgress('quorums'))).toMatchObject({
+      steps: [{ answer: 0 }, { answer: 1 }, { answer: undefined }],
+      start: { number: 1 },
+    });
+  });
+
+  it.each([
+    ['lesson-draft', 'lesson', drafts.lessonWork],
+    ['lesson-progress', 'progress', learners.progressWork],
+  ] as const)('as a %s that is cut short is listed as damaged', async (prefix, kind, work) => {
+    localStorage.setItem(`murmuration.${prefix}.cut`, '{"ste');
+    await adoptFormerRecords();
+    expect(work.describe(findItem(kind, 'cut')!)).toMatchObject({ isDamaged: true, item: { body: '{"ste' } });
+  });
+});
+
+it('deleting progress does not reset the number of starts', () => {
+  const { answer } = beginSitting({ id: 'own', progressKey: 'own', lesson }, false);
+  answer(0, 0);
+  learners.progressWork.remove(learners.currentLearner('own'));
+  answer(0, 1);
+  expect(workOf(lesson, learners.currentProgress('own'))).toMatchObject({
+    steps: [{ answer: 1 }, {}, {}],
+    start: { number: 2 },
+  });
+});
