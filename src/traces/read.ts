@@ -21,7 +21,7 @@ import { Warnings } from './warnings.ts';
 
 export interface TraceFile {
   name: string;
-  /** Bytes may be gzipped and in any encoding that the other importers accept. */
+  /** Bytes may be gzipped. They are UTF-8, unless a byte order mark says UTF-16. */
   content: string | Uint8Array;
 }
 

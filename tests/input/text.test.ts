@@ -12,11 +12,22 @@ it.each(
     'decomposed accents and CR': Buffer.from('cafe\u0301,€5\r'),
     gzip: gzipSync(text),
     'UTF-16LE': Buffer.from(`\uFEFF${text}`, 'utf16le'),
-    'UTF-16BE without a BOM': Buffer.from(text, 'utf16le').swap16(),
-    'Windows-1252': Buffer.from('caf\xe9,\x805\n', 'latin1'),
+    'UTF-16BE': Buffer.from(`\uFEFF${text}`, 'utf16le').swap16(),
   }),
 )('decodes %s', (_, bytes) => {
   expect(decodeText(bytes)).toBe(text);
+});
+
+it.each(
+  Object.entries({
+    'Windows-1252': Buffer.from('caf\xe9,\x805\n', 'latin1'),
+    'one invalid byte in UTF-8': Buffer.concat([Buffer.from(text), Uint8Array.of(0xff), Buffer.from(text)]),
+    'an invalid last byte': Buffer.from('a,caf\xe9', 'latin1'),
+    'an invalid byte after a BOM': Buffer.from('\xef\xbb\xbfcaf\xe9,5\n', 'latin1'),
+    'UTF-16 without a BOM': Buffer.from('a,b\n', 'utf16le'),
+  }),
+)('refuses %s, and says how to save it', (_, bytes) => {
+  expect(() => decodeText(bytes)).toThrow('save it as UTF-8, which Excel calls "CSV UTF-8"');
 });
 
 it('rejects a truncated gzip file', () => {

@@ -1,6 +1,7 @@
 /** Reads the `.eval` logs of Inspect AI, which are zip archives of JSON files. */
 import { type AsyncFlateStreamHandler, Unzip, UnzipInflate } from 'fflate';
 import { decompress, joinChunks } from '../../input/decode.ts';
+import { decodeBytes } from '../../input/encoding.ts';
 import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
 
 /** The archive is fed to fflate in small pieces, because it recurses for each file in a piece and inflates it all at once. */
@@ -28,7 +29,6 @@ class UnzipZstandard {
 /** The header and the samples, by name. A sample that was written again replaces the earlier one. */
 function readEntries(bytes: Uint8Array): Map<string, string> {
   const entries = new Map<string, string>();
-  const decoder = new TextDecoder();
   let size = 0;
   const archive = new Unzip((file) => {
     if (!/^(?:header|_journal\/start|samples\/.+)\.json$/.test(file.name)) return;
@@ -40,7 +40,7 @@ function readEntries(bytes: Uint8Array): Map<string, string> {
       size += chunk.length;
       checkSize(size);
       chunks.push(chunk);
-      if (isLast) entries.set(file.name, decoder.decode(joinChunks(chunks.splice(0))));
+      if (isLast) entries.set(file.name, decodeBytes(joinChunks(chunks.splice(0))));
     };
     file.start();
   });

@@ -31,7 +31,6 @@ describe('a table saved by another program', () => {
     Object.entries({
       'a BOM, CRLF and blank lines': `\uFEFF${clean.replaceAll('\n', '\r\n\r\n')}`,
       'UTF-16': Buffer.from(`\uFEFF${clean}`, 'utf16le'),
-      'Windows-1252': Buffer.from(clean, 'latin1'),
       'reordered columns': mapRecords((cells) => cells.toReversed()),
       'an index and floats': mapRecords((cells, i) => [
         i ? String(i) : '',

@@ -1,6 +1,7 @@
 /** What one section of the app leaves for another: mainly files, which go to the section that can open them. */
 import { createStore } from 'zustand/vanilla';
 import { findOwnFormat, MAX_SNIFFED_BYTES, type OwnFormat } from '../../../document/links/ownFormats.ts';
+import { previewText } from '../../../input/encoding.ts';
 import { lastPlaygroundHash, navigate, type SectionId, sectionOf } from './route.ts';
 
 /** Opens the files if they belong to its section. Resolves to whether it did. */
@@ -37,9 +38,9 @@ export function registerFileHandler(section: SectionId, handler: FileHandler): v
   handlers.set(section, handler);
 }
 
-/** Which of the app's own formats a file declares. Dropping zero bytes is enough to find ASCII text in UTF-16. */
+/** Which of the app's own formats a file declares. */
 export const readOwnFormat = async (file: File): Promise<OwnFormat | undefined> =>
-  findOwnFormat((await file.slice(0, MAX_SNIFFED_BYTES).text()).replaceAll('\0', ''));
+  findOwnFormat(previewText(new Uint8Array(await file.slice(0, MAX_SNIFFED_BYTES).arrayBuffer())));
 
 /**
  * Opens a saved scenario, a lesson or students' results, wherever they were given. Returns whether the files were such.

@@ -1,5 +1,6 @@
 /** Recognizes traces and evaluation results among dropped files by their first bytes, and opens them. */
 import { type AttemptRole, findCandidates } from '../../../input/attempts/names.ts';
+import { previewText } from '../../../input/encoding.ts';
 import { looksLikeTrace } from '../../../traces/formats.ts';
 import { openEvaluation } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
@@ -14,20 +15,20 @@ const MAX_UNNAMED_BYTES = 2_000_000;
 /** CSV, TSV, JSON or JSON Lines, possibly compressed. */
 const EVALUATION_FILE_NAME = /\.(?:[ct]sv|jsonl?|ndjson)(?:\.gz|\.zst)?$/i;
 
-/** The start of a file, unpacked. Zero bytes are dropped, which is enough to find ASCII keys in UTF-16. */
+/** The start of a file, unpacked. */
 async function readHead(file: File): Promise<string> {
   const [first, second] = new Uint8Array(await file.slice(0, 2).arrayBuffer());
   const isGzip = first === 0x1f && second === 0x8b;
   const stream = isGzip ? file.stream().pipeThrough(new DecompressionStream('gzip')) : file.stream();
   const reader = stream.getReader();
-  let head = '';
+  let head = new Blob();
   let chunk = await reader.read();
-  while (!chunk.done && head.length < HEAD_BYTES) {
-    head += new TextDecoder().decode(chunk.value.subarray(0, HEAD_BYTES));
+  while (!chunk.done && head.size < HEAD_BYTES) {
+    head = new Blob([head, chunk.value.subarray(0, HEAD_BYTES)]);
     chunk = await reader.read();
   }
   await reader.cancel();
-  return head.replaceAll('\0', '');
+  return previewText(new Uint8Array(await head.arrayBuffer()));
 }
 
 const readHeads = (files: readonly File[]): Promise<string[]> =>

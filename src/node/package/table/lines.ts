@@ -10,7 +10,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { MAX_FILE_BYTES } from '../../../document/links/savedFile.ts';
-import { createDecoder, detectEncoding } from '../../../input/decode.ts';
+import { createDecoder, previewText } from '../../../input/encoding.ts';
 import { withContext } from '../../../input/report.ts';
 
 export interface Line {
@@ -33,13 +33,13 @@ export function* readLines(path: string): Generator<Line, void> {
     const buffer = Buffer.allocUnsafe(CHUNK_SIZE);
     const readChunk = (): Uint8Array => buffer.subarray(0, readSync(file, buffer, 0, CHUNK_SIZE, null));
     let chunk = readChunk();
-    const decode = createDecoder(withContext(path, () => detectEncoding(chunk, false)));
+    const decode = createDecoder(chunk);
     // The start of a line whose end has not been read yet.
     let rest = '';
     let endsWithReturn = false;
     let number = 0;
     for (; chunk.length > 0; chunk = readChunk()) {
-      const decoded = decode(chunk);
+      const decoded = withContext(path, () => decode(chunk));
       // Scanning a long line again for every chunk would take quadratic time.
       if (!/[\r\n]/.test(decoded) && !endsWithReturn) {
         rest += decoded;
@@ -66,8 +66,7 @@ export function readHead(path: string): string {
   const file = openSync(path, 'r');
   try {
     const buffer = Buffer.allocUnsafe(HEAD_SIZE);
-    const head = buffer.subarray(0, readSync(file, buffer, 0, HEAD_SIZE, 0));
-    return createDecoder(detectEncoding(head, false))(head);
+    return previewText(buffer.subarray(0, readSync(file, buffer, 0, HEAD_SIZE, 0)));
   } finally {
     closeSync(file);
   }

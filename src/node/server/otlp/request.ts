@@ -1,5 +1,6 @@
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
+import { decodeBytes } from '../../../input/encoding.ts';
 import { scanValue } from '../../../traces/scanJson.ts';
 import { isObject, type JsonObject } from '../../../traces/values.ts';
 import { MAX_RETAINED_SPANS, type Batch } from './feed.ts';
@@ -29,7 +30,7 @@ export const contentType = ({ headers }: IncomingMessage): string =>
   (headers['content-type'] ?? '').split(';')[0].trim().toLowerCase();
 
 function parseJson(body: Buffer): JsonObject {
-  const text = new TextDecoder().decode(body);
+  const text = decodeBytes(body);
   // This throws if the JSON is nested too deeply.
   scanValue(text, 0);
   const json: unknown = JSON.parse(text);
