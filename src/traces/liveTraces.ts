@@ -43,7 +43,7 @@ export class LiveTraces {
       collector,
       warnings,
     );
-    warnings.count('Oldest export requests discarded to limit memory (--out keeps all)', this.oldest);
+    warnings.count('Oldest export requests that are only in the file of --out, to limit memory', this.oldest);
     const traces = collector.all().filter(({ spans }) => spans.length > 0);
     return { records: traces.map((record) => ['otlp', record]), warnings: warnings.list() };
   }

@@ -171,8 +171,16 @@ it('saves GenAI events from /v1/logs, and no other log records', async () => {
   expect(saved).not.toContain('private');
 });
 
-it('keeps only the newest spans, in the receiver and in a connected page', async () => {
-  const { send, post } = await start({ maxSpans: 2 });
+it('refuses the spans that it cannot keep without a file', async () => {
+  const reasons: string[] = [];
+  const { post } = await start({ maxSpans: 2, onRejected: (reason) => reasons.push(reason) });
+  expect([await post(batch(0)), await post(batch(1)), await post(batch(2))]).toEqual([200, 200, 507]);
+  expect(reasons).toEqual([expect.stringContaining('--out')]);
+});
+
+it('with a file, keeps only the newest spans in memory and in a connected page', async () => {
+  const out = file('many.jsonl');
+  const { send, post } = await start({ maxSpans: 2, out });
   const early = await send(LIVE_PATH);
   for (const id of [0, 1, 2, 3]) await post(batch(id));
   for (const input of [early, await send(LIVE_PATH)]) {
@@ -183,8 +191,9 @@ it('keeps only the newest spans, in the receiver and in a connected page', async
     }
     input.destroy();
     expect(buildTraces(live.records()).traces[0].spans.map(({ id }) => id)).toEqual([2, 3].map(spanId));
-    expect(live.records().warnings.join()).toContain('discarded');
+    expect(live.records().warnings.join()).toContain('only in the file');
   }
+  expect(read(readFileSync(out)).trace.spans).toHaveLength(4);
 });
 
 it('fails if its port is taken', async () => {

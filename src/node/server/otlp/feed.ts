@@ -29,6 +29,11 @@ export class LiveFeed {
     this.maxSpans = maxSpans;
   }
 
+  /** Whether a batch can be added without dropping an earlier one. */
+  hasRoomFor({ json, spans }: Batch): boolean {
+    return this.bytes + json.length <= MAX_RETAINED_BYTES && this.spans + spans <= this.maxSpans;
+  }
+
   add(batch: Batch): void {
     this.batches.set(this.oldest + this.batches.size, batch);
     this.bytes += batch.json.length;

@@ -11,6 +11,8 @@ import { openSpanFile } from './spanFile.ts';
 
 /** For all requests in progress together. */
 const MAX_PENDING_BYTES = 2 * MAX_REQUEST_BYTES;
+/** Without a file, a span that is dropped from memory is lost. Exporters do not retry after the status 507. */
+const IS_FULL = 'the receiver is full; start it with --out to keep any number of spans in a file';
 const REJECTION_REASONS: Record<Signal, string> = {
   traces: 'spans or lists of spans that are malformed, or lack a traceId of 16 bytes or a spanId of 8',
   logs: 'malformed log records',
@@ -72,7 +74,8 @@ export async function startReceiver({
         if (pendingBytes > MAX_PENDING_BYTES) throw new HttpError(503, 'the receiver is busy; retry later');
       });
       if (batch.spans > 0) {
-        await file?.append(batch.json);
+        if (file) await file.append(batch.json);
+        else if (!feed.hasRoomFor(batch)) throw new HttpError(507, IS_FULL);
         feed.add(batch);
       }
       const reason = `rejected ${REJECTION_REASONS[signal]}: ${batch.rejected}`;
