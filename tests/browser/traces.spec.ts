@@ -108,9 +108,11 @@ test('folders of runs are scored and compared, and an outlier opens', async ({ l
   await page.getByLabel('Trace folder').setInputFiles(info.outputPath('runs'));
   const verdict = page.getByRole('status', { name: 'Comparison of the groups' });
   await expect(verdict).toContainText('“crew” took 3× the cost of “solo”');
-  await page
-    .getByLabel('Scores file')
-    .setInputFiles({ name: 'scores.csv', mimeType: '', buffer: Buffer.from(scores.join('\n')) });
+  // Each group's scores come in a file of their own.
+  for (const group of ['solo', 'crew']) {
+    const buffer = Buffer.from(scores.filter((row) => row.startsWith(group)).join('\n'));
+    await page.getByLabel('Scores file').setInputFiles({ name: 'scores.csv', mimeType: '', buffer });
+  }
   await expect(verdict).toContainText('“crew” beat “solo”, at 3× the cost');
   await expect(page.getByRole('img', { name: /^Network of 3/ })).toBeVisible();
   expect(await findings(page)).toEqual([]);

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { summarizeTraces } from '../../src/traces/analysis/summary.ts';
 import { formatTraceSummary } from '../../src/node/cli/text/traceSummary.ts';
 import { formatChange, formatClock, formatDuration } from '../../src/traces/display.ts';
 import { exampleFile } from '../../src/traces/examples.ts';
@@ -8,6 +9,7 @@ import { createReplay } from '../../src/traces/replay/replay.ts';
 import { call, iso, lines, read, readSpans, span, teamSpans, tool } from './fixtures.ts';
 
 const { trace, traces, agents, totals } = readSpans(...teamSpans);
+const set = { format: 'otlp' as const, traces: [trace], warnings: [] };
 
 it('links each finding to its spans', () => {
   expect(traces[0].findings).toMatchObject([
@@ -22,7 +24,14 @@ it('links each finding to its spans', () => {
 
 it('separates work from waiting and prices cached tokens separately', () => {
   expect(agents[0]).toMatchObject({ modelSeconds: 2, toolSeconds: 0, waitingSeconds: 5, cacheShare: 0.25 });
-  expect(totals.costDollars).toBeCloseTo((950 * 3 + 50 * 0.3 + 100 * 15) / 1e6, 10);
+  const priced = summarizeTraces(set, { input: 3, output: 15, cacheRead: 0.3 });
+  expect(priced.totals.costDollars).toBeCloseTo((950 * 3 + 50 * 0.3 + 100 * 15) / 1e6, 10);
+  expect(priced.price).toEqual({ input: 3, output: 15, cacheRead: 0.3, cacheWrite: null });
+});
+
+it('assumes no price for a model that has none', () => {
+  expect([totals.costDollars, agents[0].costDollars, traces[0].costDollars]).toEqual([null, null, null]);
+  expect(Object.values(summarizeTraces(set).price)).toEqual([null, null, null, null]);
 });
 
 it('weights handoffs by tokens and folds the idle gap reversibly', () => {

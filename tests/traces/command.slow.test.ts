@@ -43,6 +43,13 @@ it('compares folders with scores from a table, and names an unknown attribute', 
   expect(out).toMatch(/Scores are from score\.scores\.csv/);
   const given = await murmuration('trace', join(root, 'solo'), '--scores', scores);
   expect(given.out).toContain('Scores are from score.');
+  const halves = [rows.slice(0, 4), rows.slice(4, 8)].flatMap((half, i) => {
+    const path = join(root, `half-${i}.txt`);
+    writeFileSync(path, half.join('\n'));
+    return ['--scores', path];
+  });
+  const joined = await murmuration('trace', join(root, 'solo'), ...halves, '--json');
+  expect(JSON.parse(joined.out).overall.score.mean).toBe(1 / 8);
   expect(out).toMatch(
     /“crew” beat “solo”, at 3× the cost.*paired over 8 tasks.*solo +8 +1 +13%.*lead → worker 1/s,
   );

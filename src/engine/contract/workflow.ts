@@ -92,8 +92,8 @@ export interface WorkflowNode {
   output?: Amount;
   seconds?: Amount;
   failure?: FailureRule;
-  /** Dollars per million tokens. Default: the scenario's prices. */
-  price?: { input: number; output: number };
+  /** Dollars per million tokens. Default: the scenario's prices. With null, the cost of a run is unknown. */
+  price?: { input: number; output: number } | null;
   /** It calls no model, so the provider's limits do not apply. */
   tool?: boolean;
   /** It stands for no work, as a terminal or a store does: it takes no time, never fails and counts as no call. */

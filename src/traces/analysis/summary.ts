@@ -11,7 +11,7 @@ import { type Counts, countSpans, durationOf, type TraceRow } from './totals.ts'
 
 type Priced<T> = Omit<T, 'bill'> & {
   cost: Cost;
-  /** As `cost.dollars`, except that a model without a price is charged at `TraceSummary.price`. */
+  /** The same as `cost.dollars`. */
   costDollars: number | null;
 };
 
@@ -22,7 +22,8 @@ export interface TraceSummary
   /** The attributes or rules by which agents were identified. */
   agentSources: string[];
   totals: Priced<Counts> & { durationSeconds: number | null; outputIsLowerBound: boolean };
-  price: Price;
+  /** The prices that were given for all models. */
+  price: Record<keyof Price, number | null>;
   priceTable: typeof PRICE_TABLE;
   traces: (Priced<TraceRow> &
     Pick<Run, 'label' | 'task' | 'score'> & {
@@ -35,8 +36,6 @@ export interface SummaryOptions extends GroupOptions {
   modelPrices?: ReadonlyMap<string, Partial<Price>>;
 }
 
-/** `costDollars` is a number wherever there are tokens, so it needs a price for unknown models. */
-const FALLBACK_PRICE: Price = { input: 3, output: 15, cacheRead: 0.3, cacheWrite: 3.75 };
 const MAX_SPAN_IDS = 100;
 
 /** `prices` apply to every model, and `modelPrices` override them. */
@@ -61,9 +60,7 @@ export function summarizeTraces(
   const pricing = createPricing(prices, modelPrices);
   const withCost = <T extends Counts>({ bill, ...counts }: T): Priced<T> => {
     const cost = computeCost(bill, pricing);
-    const orFallback: Pricing['listPrice'] = (query) => listPrice(query) ?? FALLBACK_PRICE;
-    const costDollars = cost.dollars ?? computeCost(bill, { ...pricing, listPrice: orFallback }).dollars;
-    return { ...counts, cost, costDollars };
+    return { ...counts, cost, costDollars: cost.dollars };
   };
   const timings = traces.map(analyzeTiming);
   const rows = traces.map(runRow);
@@ -78,7 +75,7 @@ export function summarizeTraces(
       durationSeconds: durationOf(traces),
       outputIsLowerBound: traces.some((trace) => trace.outputIsLowerBound),
     },
-    price: { ...FALLBACK_PRICE, ...prices },
+    price: { input: null, output: null, cacheRead: null, cacheWrite: null, ...prices },
     priceTable: PRICE_TABLE,
     ...report,
     traces: rows.map(({ attributes: _attributes, graph: _graph, ...row }, index) => ({

@@ -88,3 +88,13 @@ export function parseScoreTable(text: string): ScoreTable {
   }
   return table;
 }
+
+/** The rows of both tables. Where both have a trace, the later table's cells win, unless they are empty. */
+export function joinScoreTables(earlier: ScoreTable | undefined, later: ScoreTable): ScoreTable {
+  const joined = new Map(earlier);
+  for (const [id, row] of later) {
+    const before = joined.get(id);
+    joined.set(id, { ...before, ...row, [TABLE_SCORE]: row[TABLE_SCORE] || (before?.[TABLE_SCORE] ?? '') });
+  }
+  return joined;
+}

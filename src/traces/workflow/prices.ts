@@ -10,6 +10,7 @@ import { round } from '../values.ts';
 import type { LearnedWorkflow } from './learn.ts';
 
 export interface NodePrices {
+  /** Null for a node that calls a model without a price. */
   byNode: Map<string, WorkflowNode['price']>;
   /** Whether every model has a price. */
   isComplete: boolean;
@@ -42,10 +43,11 @@ export function priceNodes({ bills }: LearnedWorkflow, pricing: Pricing): NodePr
   for (const [name, { paid, listed }] of bills) {
     const { dollars, unpricedModels } = computeCost(paid, pricing);
     for (const model of unpricedModels) unpriced.add(model);
-    if (dollars !== null) byNode.set(name, toTokenPrice(dollars, listed, pricing));
+    if (unpricedModels.length > 0) byNode.set(name, null);
+    else if (dollars !== null) byNode.set(name, toTokenPrice(dollars, listed, pricing));
   }
   const isComplete = unpriced.size === 0;
-  const warning = `No price is known for ${listSome([...unpriced])}, so cost is not predicted. The scenario uses its default prices there.`;
+  const warning = `No price is known for ${listSome([...unpriced])}, so the cost is unknown until you give one.`;
   return { byNode, isComplete, warnings: isComplete ? [] : [warning] };
 }
 

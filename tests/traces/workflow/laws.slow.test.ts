@@ -134,10 +134,10 @@ it('gives each node its own prices, and none to a model without one', () => {
   });
   const partial = priceNodes(learned, pricing('gpt-4o-mini'));
   const { plan, work, grep } = withPrices(learned.workflow, partial).nodes;
-  expect([plan.price, work.price, grep.price]).toEqual([{ input: 2, output: 8 }, undefined, undefined]);
+  expect([plan.price, work.price, grep.price]).toEqual([{ input: 2, output: 8 }, null, undefined]);
   expect(partial).toMatchObject({
     isComplete: false,
-    warnings: [expect.stringContaining('known for private, so cost is not predicted')],
+    warnings: [expect.stringContaining('known for private, so the cost is unknown')],
   });
   expect(priceNodes(learned, pricing('gpt-4o-mini', 'private'))).toMatchObject({
     isComplete: true,

@@ -1,5 +1,10 @@
 import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { parametersOf, type ScenarioModule } from '../../../src/document/parameters.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
+import { params } from '../../../src/engine/modules/environments/workloads/workflow/params.ts';
+import { run } from '../../../src/node/package/run.ts';
+import { partial } from '../../helpers/partial.ts';
 import { learnWorkflow } from '../../../src/node/package/workflow.ts';
 import { parseTraces } from '../../../src/traces/read.ts';
 import { learnFromPilot } from '../../../src/traces/workflow/learn.ts';
@@ -152,10 +157,27 @@ describe('the width', () => {
   });
 });
 
-it('predicts no cost for a model without a price', () => {
-  const { prediction, warnings } = learnWorkflow(graphRuns(repeat(5, [[{ node: 'a', model: 'our-own' }]])));
-  expect(prediction.meanDollars).toBeNull();
-  expect(warnings.join()).toContain('No price is known');
+describe('a model without a price', () => {
+  const traces = graphRuns(repeat(5, [[{ node: 'a', model: 'our-own' }]]));
+  const costOf = (scenario: Scenario) => run(scenario, { seconds: 30 }).measures['environment.dollars'];
+  const keysOf = ({ environment }: Scenario): string[] =>
+    parametersOf(
+      partial<ScenarioModule>({ path: 'environment', choice: environment, description: { params } }),
+    ).map(({ path }) => path);
+
+  it('has no cost, in the prediction or in the scenario', () => {
+    const { prediction, warnings, scenario } = learnWorkflow(traces);
+    expect(prediction.meanDollars).toBeNull();
+    expect(warnings.join()).toContain('No price is known');
+    expect(costOf(scenario) ?? Number.NaN).toBeNaN();
+  });
+
+  it('costs what the user says, and offers no slider with another price', () => {
+    const { prediction, scenario } = learnWorkflow(traces, {}, { prices: { input: 2, output: 8 } });
+    expect(costOf(scenario)).toBeCloseTo(prediction.meanDollars!.value, 8);
+    expect(keysOf(scenario)).not.toContain('environment.inputPrice');
+    expect(keysOf({ ...scenario, environment: { id: 'workflow' } })).toContain('environment.inputPrice');
+  });
 });
 
 describe('runs of a graph', () => {

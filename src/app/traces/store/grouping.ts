@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { decodeText } from '../../../input/decode.ts';
 import type { GroupOptions } from '../../../traces/groups/report.ts';
 import { hasCalls } from '../../../traces/groups/runs.ts';
-import { parseScoreTable } from '../../../traces/groups/scores.ts';
+import { joinScoreTables, parseScoreTable } from '../../../traces/groups/scores.ts';
 import { MAX_SCORE_BYTES } from '../../../traces/limits.ts';
 import type { TraceConnection } from './connection.ts';
 import { library, type TraceSource } from './library.ts';
@@ -28,10 +28,14 @@ export function chooseGrouping({ connection }: TraceSource, change: GroupChoices
   groupingStore.setState({ choices: choices.set(connection, { ...choices.get(connection), ...change }) });
 }
 
-/** Reads a table of scores for an import's runs. An invalid file rejects with a RangeError, and the earlier scores stay. */
+/**
+ * Adds a table of scores to those of an import's runs. A run that is scored again gets the later score. An invalid
+ * file rejects with a RangeError.
+ */
 export async function addScores(source: TraceSource, file: File): Promise<void> {
   if (file.size > MAX_SCORE_BYTES)
     throw new RangeError(`scores: too large; expected at most ${MAX_SCORE_BYTES / 1e6} MB`);
-  const scores = parseScoreTable(decodeText(new Uint8Array(await file.arrayBuffer())));
+  const added = parseScoreTable(decodeText(new Uint8Array(await file.arrayBuffer())));
+  const scores = joinScoreTables(groupingStore.getState().choices.get(source.connection)?.scores, added);
   chooseGrouping(source, { scores, scoreKey: undefined, scoreDirection: undefined });
 }

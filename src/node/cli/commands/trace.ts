@@ -15,7 +15,7 @@ import { startReceiver } from '../../server/otlp/receiver.ts';
 import type { TraceSummary } from '../../../traces/analysis/summary.ts';
 import { PRICE_KEYS, type Price } from '../../../traces/analysis/cost.ts';
 import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/runs.ts';
-import { parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
+import { joinScoreTables, parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
 import type { Trace, TraceSet } from '../../../traces/model.ts';
 import { asLabel, asNumber } from '../../../traces/values.ts';
 import { listCaveats } from '../../../traces/whatIf/caveats.ts';
@@ -47,7 +47,7 @@ interface TraceOptions {
   agentKey?: string;
   groupBy?: string;
   baseline?: string;
-  scores?: string;
+  scores?: string[];
   scoreKey?: string;
   scoreDirection?: ScoreDirection;
   taskKey?: string;
@@ -74,7 +74,11 @@ export function addTrace(program: Command): void {
     .option('--agent-key <key>', 'the attribute that names the agents, in place of the built-in rules')
     .option('--group-by <key>', 'compare groups of runs: folder, agents, model, file or an attribute')
     .option('--baseline <group>', 'the group that the others are compared with (default: the fewest agents)')
-    .option('--scores <file>', 'a CSV of trace id (or file name) and score')
+    .option(
+      '--scores <file>',
+      'a CSV of trace id (or file name) and score; may be repeated',
+      (path, paths: string[] = []) => [...paths, path],
+    )
     .option('--score-key <key>', 'the attribute with the score, if the traces record several')
     .addOption(
       new Option(
@@ -159,7 +163,7 @@ async function readScores(path: string): Promise<ScoreTable> {
   const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
     throw new RangeError(`--scores ${path}: ${error.code === 'ENOENT' ? 'no such file' : error.message}`);
   });
-  return parseScoreTable(decodeText(bytes));
+  return parseScoreTable(withContext(`--scores ${path}`, () => decodeText(bytes)));
 }
 
 function checkAgentKey({ traces }: TraceSet, key: string): void {
@@ -175,7 +179,8 @@ async function summarize(
   options: TraceOptions,
 ): Promise<{ traces: TraceSet; summary: TraceSummary }> {
   const { json, price, agentKey, groupBy, baseline, scoreKey, scoreDirection, taskKey } = options;
-  const scores = options.scores === undefined ? undefined : await readScores(options.scores);
+  let scores: ScoreTable | undefined;
+  for (const path of options.scores ?? []) scores = joinScoreTables(scores, await readScores(path));
   const traces = await readTraces(files, { agentKey });
   if (agentKey !== undefined) checkAgentKey(traces, agentKey);
   // The price table would slow the start of every other command.
@@ -194,7 +199,7 @@ async function summarize(
   if (json && unpricedModels.length > 0)
     printWarning(
       asLabel(
-        `No price is known for ${unpricedModels.join(', ')}: cost.dollars is null, and costDollars assumes "price".`,
+        `No price is known for ${unpricedModels.join(', ')}, so the cost is null. --price gives one.`,
         MAX_WARNING_LENGTH,
       ),
     );
@@ -257,7 +262,9 @@ async function listen(files: string[], { port = OTLP_PORT, out }: TraceOptions):
     `Open ${receiver.address}#traces?live and start your agents with:`,
     `  OTEL_EXPORTER_OTLP_ENDPOINT=${new URL(receiver.address).origin}`,
     '  OTEL_EXPORTER_OTLP_PROTOCOL=http/protobuf',
-    out ? `Spans are appended to ${out}.` : 'Spans are kept in memory only; --out saves them.',
+    out
+      ? `Spans are appended to ${out}.`
+      : 'Spans are kept in memory only, and refused once it is full; --out saves them.',
     'Press Ctrl+C to stop.',
   ];
   console.log(lines.join('\n'));

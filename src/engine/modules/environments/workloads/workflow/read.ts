@@ -109,7 +109,9 @@ const node = objectOf({
     },
     'p',
   ),
-  price: objectOf({ input: size, output: size }, 'input', 'output'),
+  price(value, path) {
+    if (value !== null) objectOf({ input: size, output: size }, 'input', 'output')(value, path);
+  },
   tool: oneOf(true, false),
   instant: oneOf(true, false),
   join: listOf(name),

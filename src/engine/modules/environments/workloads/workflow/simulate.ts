@@ -11,6 +11,7 @@ const TOKENS_PER_PRICE = 1e6;
 export interface Run extends Unrolled, Execution {
   /** Of the calls that succeeded. */
   tokens: number;
+  /** NaN if the price of one of them is unknown. */
   dollars: number;
   hasFailed: boolean;
 }
@@ -31,6 +32,7 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
     const { visit, input, output } = calls[call];
     const { price } = plan.nodes[visits[visit].node].written;
     tokens += input + output;
+    if (price === null) cost = Number.NaN;
     cost += input * (price?.input ?? settings.inputPrice) + output * (price?.output ?? settings.outputPrice);
   }
   const hasFailed = execution.failure !== null;
