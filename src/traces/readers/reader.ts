@@ -1,7 +1,16 @@
 /** The interface that the reader of each trace format implements, and helpers that the readers share. */
+import { groups } from 'd3';
 import { checkSpanCount } from '../limits.ts';
 import type { Label, SpanRecord, TraceFormat, TraceRecord } from '../model.ts';
-import { asObject, asObjects, asString, getOrCreate, isObject, type JsonObject } from '../values.ts';
+import {
+  asObject,
+  asObjects,
+  asString,
+  compareNames,
+  getOrCreate,
+  isObject,
+  type JsonObject,
+} from '../values.ts';
 import type { Warnings } from '../warnings.ts';
 
 export interface JsonFile {
@@ -65,3 +74,12 @@ export class TraceCollector {
     return [...this.traces.values()];
   }
 }
+
+/**
+ * Puts files whose names differ only in numbers into the order of those numbers. Folders and shells list "turn-10"
+ * before "turn-2", which would make running totals seem to start again.
+ */
+export const inNumberOrder = (files: readonly JsonFile[]): JsonFile[] =>
+  groups(files, ({ path }) => path.replace(/\d+/g, '0')).flatMap(([, alike]) =>
+    alike.toSorted((a, b) => compareNames(a.path, b.path)),
+  );

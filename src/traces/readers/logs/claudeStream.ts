@@ -5,39 +5,69 @@
  *   {"type": "assistant", "session_id": "s1", "parent_tool_use_id": null, "message": {…}}
  *   {"type": "result", "session_id": "s1", "subtype": "success", "modelUsage": {"MODEL": {"inputTokens": 90, …}}}
  */
+import { sum } from 'd3';
 import type { TraceRecord, Usage } from '../../model.ts';
 import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import { asNumber, asObject, asString, getOrCreate, type JsonObject } from '../../values.ts';
 import { Warnings } from '../../warnings.ts';
-import { matchingObjects, type Reader } from '../reader.ts';
+import { inNumberOrder, matchingObjects, type Reader } from '../reader.ts';
 import { Session } from './claudeSession.ts';
 
 const LINE_TYPES = new Set<unknown>(['system', 'assistant', 'user', 'result']);
 
-/** The result counts calls that the stream omits, and output that a message had not yet finished. */
-function addUnstreamedUsage(trace: TraceRecord, modelUsage: JsonObject, warnings: Warnings): void {
-  const end = trace.spans.reduce((latest, span) => Math.max(latest, span.end || 0), 0);
-  const streamed = new Map<unknown, Usage>();
-  for (const { model, usage } of trace.spans)
-    if (usage) addUsage(getOrCreate(streamed, model, emptyUsage), usage);
-  for (const [key, counts] of Object.entries(modelUsage)) {
-    // The key of a long-context model ends in "[1m]".
-    const model = key.replace(/\[\w+\]$/, '');
+const TOKEN_FIELDS = ['input', 'output', 'cacheRead', 'cacheWrite'] as const;
+
+/** The sums of these results' totals, by model. */
+function sumModelUsage(results: readonly JsonObject[]): Map<string, Usage> {
+  const byModel = new Map<string, Usage>();
+  for (const [key, counts] of results.flatMap(({ modelUsage }) => Object.entries(asObject(modelUsage)))) {
     const { inputTokens, outputTokens, cacheReadInputTokens, cacheCreationInputTokens } = asObject(counts);
-    const total = readProviderUsage({
+    const usage = readProviderUsage({
       input_tokens: inputTokens,
       output_tokens: outputTokens,
       cache_read_input_tokens: cacheReadInputTokens,
       cache_creation_input_tokens: cacheCreationInputTokens,
     });
+    // The key of a long-context model ends in "[1m]".
+    addUsage(getOrCreate(byModel, key.replace(/\[\w+\]$/, ''), emptyUsage), usage ?? emptyUsage());
+  }
+  return byModel;
+}
+
+/**
+ * Whether the totals of `next` include those of `result`, and so cover both them and its own turn's `usage`. Before
+ * Claude Code 2.1.277, they start from zero when a run is resumed.
+ */
+function isIncludedIn(result: JsonObject, next: JsonObject): boolean {
+  const [before, after] = [result, next].map((one) => [...sumModelUsage([one]).values()]);
+  const own = after.length > 0 ? readProviderUsage(next.usage) : undefined;
+  const hasGrown = (field: (typeof TOKEN_FIELDS)[number]): boolean =>
+    sum(after, (usage) => usage[field]) >= sum(before, (usage) => usage[field]) + (own?.[field] ?? 0);
+  return (
+    TOKEN_FIELDS.every(hasGrown) &&
+    (asNumber(next.total_cost_usd) ?? 0) >= (asNumber(result.total_cost_usd) ?? 0)
+  );
+}
+
+/** The result counts calls that the stream omits, and output that a message had not yet finished. */
+function addUnstreamedUsage(
+  trace: TraceRecord,
+  totals: ReadonlyMap<string, Usage>,
+  warnings: Warnings,
+): void {
+  const end = trace.spans.reduce((latest, span) => Math.max(latest, span.end || 0), 0);
+  const streamed = new Map<unknown, Usage>();
+  for (const { model, usage } of trace.spans)
+    if (usage) addUsage(getOrCreate(streamed, model, emptyUsage), usage);
+  for (const [model, total] of totals) {
     const usage = emptyUsage();
-    for (const field of ['input', 'output', 'cacheRead', 'cacheWrite'] as const)
-      usage[field] = Math.max(0, (total?.[field] ?? 0) - (streamed.get(model)?.[field] ?? 0));
+    for (const field of TOKEN_FIELDS)
+      usage[field] = Math.max(0, (total[field] ?? 0) - (streamed.get(model)?.[field] ?? 0));
     const tokens = (usage.input ?? 0) + (usage.output ?? 0);
     if (tokens === 0) continue;
     const name = 'Usage reported only in the result';
     trace.spans.push({
-      id: `result ${key}`,
+      id: `result ${model}`,
       name,
       kind: 'agent',
       agent: 'main',
@@ -66,17 +96,18 @@ function readSession(id: string, lines: readonly JsonObject[], warnings: Warning
   // Each result holds the running totals of tokens and cost, but the duration of its own turn.
   const results = lines.filter(({ type }) => type === 'result');
   const result = results.at(-1) ?? {};
-  const milliseconds = results.reduce((sum, turn) => sum + (asNumber(turn.duration_ms) ?? 0), 0);
-  const modelUsage = asObject(result.modelUsage);
-  const hasTotals = Object.keys(modelUsage).length > 0;
+  const milliseconds = sum(results, (turn) => asNumber(turn.duration_ms));
+  const lastOfEachProcess = results.filter((one, i) => one === result || !isIncludedIn(one, results[i + 1]));
+  const totals = sumModelUsage(lastOfEachProcess);
+  const hasTotals = totals.size > 0;
   // The session warns of tokens that it may lack. Where the totals supply those, its warnings are discarded.
   const trace = session.finish(id, hasTotals ? new Warnings() : warnings);
-  addUnstreamedUsage(trace, modelUsage, warnings);
+  addUnstreamedUsage(trace, totals, warnings);
   return {
     ...trace,
     untimed,
     statedSeconds: milliseconds / 1000 || undefined,
-    cost: asNumber(result.total_cost_usd) || undefined,
+    cost: sum(lastOfEachProcess, (one) => asNumber(one.total_cost_usd)) || undefined,
     outcome: asString(result.subtype),
     failed: result.is_error === true || /^error/.test(asString(result.subtype) ?? ''),
     outputIsLowerBound: trace.outputIsLowerBound && !hasTotals,
@@ -91,7 +122,7 @@ export const claudeStream: Reader = {
     ('message' in line || 'subtype' in line),
   *read(files, warnings) {
     const sessions = new Map<string, { file: string; lines: JsonObject[] }>();
-    for (const [line, { path }] of matchingObjects(files, claudeStream))
+    for (const [line, { path }] of matchingObjects(inNumberOrder(files), claudeStream))
       getOrCreate(sessions, String(line.session_id), () => ({ file: path, lines: [] })).lines.push(line);
     for (const [id, { file, lines }] of sessions) yield { ...readSession(id, lines, warnings), file };
   },

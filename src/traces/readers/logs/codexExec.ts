@@ -9,7 +9,7 @@ import type { TraceRecord, Usage } from '../../model.ts';
 import { addUsage, emptyUsage, readProviderUsage } from '../../usage.ts';
 import { asObject, asString, contentText, getOrCreate, type JsonObject } from '../../values.ts';
 import type { Warnings } from '../../warnings.ts';
-import { matchingObjects, type Reader } from '../reader.ts';
+import { inNumberOrder, matchingObjects, type Reader } from '../reader.ts';
 import { addRunUsage, Conversation } from './conversation.ts';
 
 const AGENT = 'main';
@@ -94,7 +94,7 @@ export const codexExec: Reader = {
       'codex exec does not report its model calls, so their number is estimated from the order of the items.',
     );
     const threads = new Map<string, { file: string; events: JsonObject[] }>();
-    for (const file of files) {
+    for (const file of inNumberOrder(files)) {
       let id = file.path;
       for (const [event] of matchingObjects([file], codexExec)) {
         // An event without a thread id belongs to the latest thread that was named.
