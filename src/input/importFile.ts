@@ -100,6 +100,7 @@ export function importFile(
   // A scenario keeps the text but not the file's name, so a format that only the name reveals is noted in the text.
   const written = kind === 'graph' ? withFormatDirective(text, fileName) : text;
   const imported = importGuessed(written, guess, options, report);
+  if (report.ambiguity) throw new RangeError(report.ambiguity);
   const guessWarnings = alternative
     ? [
         `Reading the file as ${KIND_NOUNS[kind]} is a guess. If it is ${KIND_NOUNS[alternative]}, choose that kind of file.`,

@@ -32,6 +32,8 @@ export interface ImportReport {
   /** Title rows and unusable rows. Blank lines and comments are not counted. */
   skippedRows: number;
   warnings: string[];
+  /** Why nodes or links may have been lost. Such a file is refused, but a scenario that already holds its text opens. */
+  ambiguity?: string;
 }
 
 /** Said of every imported flowchart, since people who draw one often want to know where work piles up. */

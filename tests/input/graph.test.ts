@@ -3,6 +3,7 @@ import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { readGraph } from '../../src/engine/modules/topologies/given.ts';
 import { guessKind } from '../../src/input/detectKind.ts';
 import { importData } from '../../src/input/importData.ts';
+import { importFile } from '../../src/input/importFile.ts';
 
 /** The graph that the engine receives, with edges as pairs of agent numbers. */
 function load(contents: string) {
@@ -46,6 +47,10 @@ it.each(
     'mixed separators': '1,2 # first\n1 -- 3\n2,3\n3,4',
     'two Unicode forms': 'a b\na ç\nb c\u0327\nç d',
     'an adjacency list': '# adjacency list\n1 2 3\n2 3\n3 4',
+    'an adjacency list in which every node has a row': '1 2 3\n2 3\n3 4\n4',
+    'a Pajek project that starts with a partition': `*Partition p\n*Vertices 4\n1\n1\n2\n2\n*Network n\n*Vertices 4\n*Edges\n${edges((a, b) => `${a} ${b}`)}`,
+    'two Pajek relations':
+      '*Vertices 4\n*Matrix :1\n0 1 1 0\n1 0 1 0\n1 1 0 0\n0 0 0 0\n*Matrix :2\n0 0 0 0\n0 0 0 0\n0 0 0 1\n0 0 1 0',
     'an adjacency list with colons': 'a: b, c\nb: c\nc: d',
     'a matrix': '0 1 1 0\n1 0 1 0\n1 1 0 1\n0 0 1 0',
     'a matrix with shuffled rows': ';a;b;c;d\nd;0;0;1;0\na;0;1;1;0\nb;1;0;1;0\nc;1;1;0;1',
@@ -78,7 +83,6 @@ it('keeps declared order, labels, positions and isolated nodes', () => {
 });
 
 it.each([
-  ['1 2 3\n2 3\n3 4', '# adjacency list'],
   ['mentor,pupil\nann,bo\nbo,cy', 'If it is a title or header'],
   ['from,to\n1,2\n2,NA', 'missing endpoint'],
   ['digraph { a -> b }', 'treated as undirected'],
@@ -111,3 +115,26 @@ it('tells a leading timestamp from a trailing weight or time', () => {
   expect(loadRows((i) => [i, i + 1, i + 2]).report.endpoints?.used).toEqual(['1', '2']);
   expect(loadRows((i) => [100 + i, i % 4, i % 3]).report.endpoints?.used).toEqual(['1', '2']);
 });
+
+it('links the rows of a two-mode Pajek matrix to its columns', () => {
+  expect(load('*Vertices 5 2\n*Matrix\n1 1 0\n0 1 1').edges).toBe('0-2 0-3 1-3 1-4');
+  expect(load('*Vertices 4 2\n*Matrix\n1 1\n0 1').edges).toBe('0-2 0-3 1-3');
+});
+
+it.each(['1 2 3', '1 2 3\n2 3\n3 4', '1 2 3\n2 4 5\n3 6 7', 'a,b,c\nb,c,d\nc,e'])(
+  'asks whether %j lists neighbors or weights, and reads either answer',
+  (text) => {
+    const countEdges = (first: string) => importFile(`${first}\n${text}`, 'net.edges')?.report.counts.edges;
+    expect(() => importFile(text, 'net.edges')).toThrow('may be neighbors or weights');
+    const rows = text.split('\n').length;
+    expect(countEdges('# format: edge list')).toBe(rows);
+    expect(countEdges('# adjacency list')).toBe(text.split(/[\s,]/).length - rows);
+    // A saved scenario may hold the text.
+    expect(load(text).report.counts.edges).toBe(rows);
+  },
+);
+
+it.each(['1 2 1\n2 3 1\n3 4 1', '1 2 0.5\n2 3 2\n3 4 1', '1 2 3\n1 3 2\n3 4 1', '1 2 30\n2 3 10\n3 4 20'])(
+  'reads %j as weighted edges',
+  (text) => expect(importFile(text, 'net.edges')?.report.counts).toEqual({ nodes: 4, edges: 3 }),
+);

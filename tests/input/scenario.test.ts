@@ -102,3 +102,14 @@ it.each(['{"version":1}', '{"a":1}\n{"a":2}', 'v1.abc', 'Dear reader, this is a 
     expect(guessKind(text)).toBeNull();
   },
 );
+
+it('reads a number in "needs" as an id if the steps have numeric ids, and otherwise as a position', () => {
+  const lastNeeds = (ids: unknown[], needs: unknown[]) =>
+    stepsOf([{ steps: ids.map((id, k) => ({ id, ...(k === 2 && { needs }) })) }])[2].needs;
+  expect(lastNeeds([1, 2, 3], [1])).toEqual([0]);
+  expect(lastNeeds([10, 20, 30], ['20'])).toEqual([1]);
+  expect(lastNeeds(['1', '2', '3'], [1])).toEqual([0]);
+  expect(lastNeeds(['a', 'b', 'c'], [1])).toEqual([1]);
+  expect(lastNeeds([1, 2, 3], [0, 1])).toEqual([0, 1]);
+  expect(() => lastNeeds([10, 20, 30], [1])).toThrow('expected the id of a step');
+});

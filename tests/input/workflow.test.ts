@@ -1,11 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { listNodeFields } from '../../src/app/playground/editors/scene/store/nodeEdits.ts';
 import { scenarioWithData } from '../../src/input/dataScenario.ts';
 import { importData } from '../../src/input/importData.ts';
 import { importFile } from '../../src/input/importFile.ts';
 import { run } from '../../src/node/package/run.ts';
 import { openFile } from '../../src/worker/playground/openFile.ts';
-import { listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
+import { simulate } from '../engine/modules/environments/workloads/workflow/helpers.ts';
+import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
 const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
 const fromJavaScript = readExport('../traces/workflow/recording/workflow.mmd');
@@ -106,12 +108,15 @@ it.each([
   expect(() => importData(text, 'workflow')).toThrow(message);
 });
 
-it('refuses a label that runs on as a workflow, and warns of it in a network', async () => {
+it('refuses a label that runs on, unless a saved scenario holds it as a network', async () => {
   const damaged = 'flowchart LR\n A[Triage] --> B[Code\n B --> C[Test]\n C --> D[Ship]\n';
   const problem = 'line 2: found "[Code"; expected a closing "]"';
   const current = scenarioWithData(importData('a,b', 'graph'));
   await expect(openFile(new File([damaged], 'flow.mmd'), current)).rejects.toThrow(problem);
-  expect(importFile(damaged, 'flow.mmd')?.report.warnings.join()).toContain(problem);
+  expect(() => importFile(damaged, 'flow.mmd')).toThrow(problem);
+  for (const link of ['-.-', '===', '--o', '&'])
+    expect(() => importFile(`graph LR\nA[Plan ${link} B[Code]`, 'flow.mmd')).toThrow('a closing "]"');
+  expect(importData(damaged, 'graph').report.warnings.join()).toContain(problem);
   for (const label of ['"one\ntwo --> [three]"', 'one\ntwo'])
     expect(() => importData(`graph TD\na[${label}] --> b`, 'workflow')).not.toThrow();
 });
@@ -138,4 +143,27 @@ it('reports a loop without an exit, and decisions that count as calls', () => {
   const bounded = warningsOf('flowchart TD\n__start__ --> a\na --> b{Good?}\nb --> a\nb --> __end__');
   expect(bounded).toContain('Assumed to be model calls: a, Good?.');
   expect(bounded).not.toContain('No link leaves');
+});
+
+describe('a fan-out with a retry', () => {
+  const chart = `flowchart TD
+    S([Start]) --> P[Plan] --> W[Research ×N] --> R[Write] --> C{Good enough?}
+    C -->|no, retry 25%, max 3| R
+    C -->|yes| E([End])`;
+
+  it('takes exactly the times that were typed', () => {
+    const typed = Object.entries({ Plan: '2', 'Research ×N': '10', Write: '4' });
+    const workflow = typed.reduce(
+      (edited, [name, seconds]) => listNodeFields(edited, name, 0)[0].set(seconds),
+      importWorkflow(chart.replace('{Good enough?}', '{x > 1?}')),
+    );
+    const shortestAt = (width: number): number =>
+      Math.min(...simulate(workflow, { width, concurrency: 4 }, 20).map(({ seconds }) => seconds));
+    expect([4, 5, 8, 16].map(shortestAt)).toEqual([16, 26, 26, 46]);
+  });
+
+  it('reports no guess of a probability that the chart settles', () => {
+    expect(warningsOf(chart)).not.toContain('equal probability');
+    expect(warningsOf(chart.replace(' 25%', ''))).toContain('equal probability');
+  });
 });

@@ -20,6 +20,8 @@ const formatName = (name: string): string =>
 export class GraphBuilder {
   isDirected = false;
   isWeighted = false;
+  /** As in `ImportReport`. */
+  ambiguity?: string;
   readonly warnings: string[] = [];
   private readonly nodes: GraphNode[] = [];
   private readonly indexById = new Map<string, number>();

@@ -15,6 +15,7 @@ import {
 import { isMissing, isNumeric } from '../numbers.ts';
 import { countOf, type ImportReport, listSome, quote, reportSkipped } from '../report.ts';
 import type { GraphBuilder } from './builder.ts';
+import { declaresEdgeList } from './formats.ts';
 import { appearsElsewhere, type EdgeHeader, findEdgeHeader } from './header.ts';
 import { readAdjacencyMatrix } from './matrix.ts';
 import { readGraphRows } from './rows.ts';
@@ -174,7 +175,7 @@ function checkExtraCells(
       `line ${bad.line}: ${quote(bad.cells.join(' '))}; expected two names (quote names that contain spaces or commas, and name extra columns in a header)`,
     );
   report.warnings.push(
-    `Ignored values after column ${width}, such as weights, on ${countOf(long.length, 'lines')}. If they are neighbors, start the file with "# adjacency list".`,
+    `Ignored values after column ${width}, such as weights, on ${countOf(long.length, 'lines')}.`,
   );
 }
 
@@ -184,14 +185,33 @@ function isAdjacencyList(text: string, rows: readonly TextRow[]): boolean {
   if (isDeclaredInComment) return true;
   if (rows.every(({ cells }) => cells[0].endsWith(':'))) return true;
   const long = rows.filter(({ cells }) => cells.length > 2);
-  const mayBeWeightedEdges = long.every(({ cells }) => cells.length === 3 && isNumeric(cells[2]));
-  if (mayBeWeightedEdges) return false;
+  const mayBeWeightedEdges =
+    long.every(({ cells }) => cells.length === 3 && isNumeric(cells[2])) &&
+    rows.every((row) => countFilled(row) > 1);
+  if (long.length === 0 || mayBeWeightedEdges || declaresEdgeList(text)) return false;
   // In an adjacency list, every node starts exactly one row.
   const nodes = new Set(rows.map(({ cells }) => cells[0]));
   if (nodes.size !== rows.length) return false;
   const haveSameLength = new Set(rows.map(countFilled)).size === 1;
   if (haveSameLength && isNumeric(long[0].cells[2])) return false;
   return long.every(({ cells }) => cells.every((cell) => cell === '' || nodes.has(cell)));
+}
+
+/**
+ * Whether the cells after the second column may be neighbors as well as weights. In an adjacency list, no node starts
+ * two rows or occurs twice in one. Its further cells name other rows' nodes, or fill the gaps in their numbering.
+ */
+function mayListNeighbors(rows: readonly TextRow[]): boolean {
+  const lists = rows.map(({ cells }) => cells.filter(Boolean));
+  const isDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length;
+  const further = lists.flatMap((list) => list.slice(2));
+  if (further.length === 0 || !isDistinct(lists.map(([first]) => first)) || !lists.every(isDistinct))
+    return false;
+  const endpoints = new Set(lists.flatMap((list) => list.slice(0, 2)));
+  if (!further.every(isNumeric)) return further.some((name) => endpoints.has(name));
+  const all = new Set([...endpoints, ...further]);
+  const isNumbering = [...all].every((name) => /^\d+$/.test(name) && Number(name) <= all.size);
+  return isNumbering || further.every((name) => endpoints.has(name));
 }
 
 function readAdjacencyList(rows: readonly TextRow[], graph: GraphBuilder): void {
@@ -228,6 +248,9 @@ export function readTabularGraph(
   } else {
     // Only where spaces separate the cells can an extra word be the rest of a name.
     checkExtraCells(rows, 2, report, { allowText: delimiter !== ' ' });
+    if (!declaresEdgeList(text) && mayListNeighbors(rows))
+      graph.ambiguity =
+        'the values after column 2 may be neighbors or weights; start the file with the line "# adjacency list" or "# format: edge list"';
     readWithoutHeader(rows, graph, report);
   }
 }

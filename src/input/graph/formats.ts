@@ -61,6 +61,8 @@ function findDirective(text: string): string | undefined {
   return lines.map((line) => DIRECTIVE.exec(line)?.[1].toLowerCase()).find(Boolean);
 }
 
+export const declaresEdgeList = (text: string): boolean => findDirective(text) === 'edge list';
+
 /** Records in the text what a file's extension says, because a scenario stores only the text. */
 export function withFormatDirective(text: string, fileName: string): string {
   const extension = /\.(sif|metis)(?:\.gz)?$/i.exec(fileName)?.[1].toLowerCase();

@@ -36,6 +36,13 @@ function parseEntry(cell: string): number {
   return /^true$/i.test(cell) ? 1 : parseNumber(cell);
 }
 
+export function parseEntries({ line, cells }: TextRow): number[] {
+  const entries = cells.map(parseEntry);
+  const bad = entries.findIndex(Number.isNaN);
+  if (bad >= 0) throw new RangeError(`line ${line}: matrix entry ${quote(cells[bad])}; expected a number`);
+  return entries;
+}
+
 /** Parses the rows of a square matrix. Throws a RangeError that names the first bad row. */
 export function parseMatrix(rows: readonly TextRow[]): number[][] {
   return rows.map(({ line, cells }) => {
@@ -43,10 +50,7 @@ export function parseMatrix(rows: readonly TextRow[]): number[][] {
       throw new RangeError(
         `line ${line}: ${cells.length} entries in a matrix of ${rows.length} rows; expected a square matrix`,
       );
-    const entries = cells.map(parseEntry);
-    const bad = entries.findIndex(Number.isNaN);
-    if (bad >= 0) throw new RangeError(`line ${line}: matrix entry ${quote(cells[bad])}; expected a number`);
-    return entries;
+    return parseEntries({ line, cells });
   });
 }
 

@@ -56,8 +56,9 @@ export function readMermaid(text: string, graph: GraphBuilder): void {
       if (!omitted.has(source) && !omitted.has(target)) graph.addEdge(source, target);
       graph.isDirected ||= arrowheads === 1;
     },
-    onOpenLabel: (problem) =>
-      graph.warnings.push(`A label runs on, so nodes or links may be missing (${problem}).`),
+    onOpenLabel(problem) {
+      graph.ambiguity = problem;
+    },
   };
   readDiagram(text, listener, graph.warnings);
   const markers = ['__start__', '__end__'].filter((id) => graph.hasNode(id));

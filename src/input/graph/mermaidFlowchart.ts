@@ -116,7 +116,7 @@ function readSubgraphHeading(heading: string): DiagramNode {
  * opening bracket can each be meant as text, but hardly two of them.
  */
 function runsOn(label: string, bracket: string): boolean {
-  const hasLink = /--[->]|==>|\.->/.test(label);
+  const hasLink = /--[->]|--[ox] |==[=>]|\.-[> ]|~~~|[&;] *\w+[[({]/.test(label);
   const signs = [label.includes('\n'), hasLink, label.includes(bracket)];
   return signs.filter(Boolean).length >= 2;
 }

@@ -34,6 +34,10 @@ function convert(text: string, report: ImportReport, columns?: readonly string[]
     report.format = format.name;
     withContext(format.name, () => format.read(text, graph));
   } else readTabularGraph(text, graph, report, columns);
+  if (graph.ambiguity) {
+    report.ambiguity = graph.ambiguity;
+    report.warnings.push(`Nodes or links may be missing (${graph.ambiguity}).`);
+  }
   report.warnings.push(...graph.warnings, ...graph.describeGroups());
   if (graph.isDirected) report.warnings.push(IGNORED_IN_GRAPH.directions);
   if (graph.isWeighted) report.warnings.push(IGNORED_IN_GRAPH.weights);

@@ -1,8 +1,9 @@
 import { readRows, type TextRow } from '../delimited.ts';
 import type { GraphBuilder } from './builder.ts';
-import { addMatrix, parseMatrix } from './matrix.ts';
+import { addMatrix, parseEntries, parseMatrix } from './matrix.ts';
 
 const SECTIONS = ['*network', '*vertices', '*edges', '*arcs', '*edgeslist', '*arcslist', '*matrix'];
+const OTHER_PARTS = ['*partition', '*vector', '*permutation', '*cluster', '*hierarchy'];
 
 /** A vertex is its number, then optionally its label, x and y. */
 function readVertex({ line, cells }: TextRow, vertexCount: number, graph: GraphBuilder): void {
@@ -20,28 +21,46 @@ function readLinks({ line, cells }: TextRow, section: string, graph: GraphBuilde
   graph.isWeighted ||= !isList && Number(weight ?? 1) !== 1;
 }
 
-/** Reads a Pajek network. In a project file, the partitions and vectors after it are ignored. */
+/** With two modes, the rows are the vertices of the first mode, and the columns those of the second. */
+function readTwoModeMatrix(rows: readonly TextRow[], firstMode: number, graph: GraphBuilder): void {
+  for (const [row, { line, cells }] of rows.entries())
+    for (const [column, weight] of parseEntries({ line, cells }).entries()) {
+      if (weight === 0) continue;
+      graph.connect(String(row + 1), String(firstMode + column + 1), `line ${line}`);
+      graph.isWeighted ||= weight !== 1;
+    }
+}
+
+/** Reads a Pajek network, and merges its relations. The other parts of a project file are ignored. */
 export function readPajek(text: string, graph: GraphBuilder): void {
-  const matrixRows: TextRow[] = [];
+  const matrices: TextRow[][] = [];
   let section = '';
+  let isInNetwork = true;
   let vertexCount = 0;
+  let firstMode = 0;
   for (const row of readRows(text, ' ')) {
     const { line, cells } = row;
     const isHeading = cells[0].startsWith('*');
+    if (isHeading) section = cells[0].toLowerCase();
+    if (OTHER_PARTS.includes(section) && vertexCount > 0) break;
+    // A partition or a vector has a section of vertices too.
+    if (section === '*network' || OTHER_PARTS.includes(section)) isInNetwork = section === '*network';
+    if (!isInNetwork) continue;
     if (!isHeading) {
       if (section === '*vertices') readVertex(row, vertexCount, graph);
-      else if (section === '*matrix') matrixRows.push(row);
+      else if (section === '*matrix') matrices.at(-1)?.push(row);
       else readLinks(row, section, graph);
       continue;
     }
-    section = cells[0].toLowerCase();
-    if (section === '*partition' || section === '*vector') break;
     if (!SECTIONS.includes(section))
       throw new RangeError(`line ${line}: unknown section; expected one of ${SECTIONS.join(', ')}`);
+    if (section === '*matrix') matrices.push([]);
     if (section !== '*vertices') continue;
     if (vertexCount > 0) throw new RangeError(`line ${line}: a second network; expected one per file`);
-    vertexCount = Number(cells[1]);
+    [vertexCount, firstMode] = [Number(cells[1]), Number(cells[2])];
     graph.addNumberedNodes(vertexCount);
   }
-  addMatrix(graph, parseMatrix(matrixRows));
+  for (const rows of matrices)
+    if (rows.length === firstMode && firstMode < vertexCount) readTwoModeMatrix(rows, firstMode, graph);
+    else addMatrix(graph, parseMatrix(rows));
 }

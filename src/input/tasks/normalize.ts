@@ -4,7 +4,7 @@
  *   {"tasks": [{"name": "Report", "steps": [{"id": "search"}, {"id": "write", "needs": ["search"]}]}]}
  */
 import { atOnce } from '../../engine/contract/resumable.ts';
-import { isObject, type JsonObject } from '../../engine/contract/values.ts';
+import { isObject, type JsonObject, rejectValue } from '../../engine/contract/values.ts';
 import { givenTasks } from '../../engine/modules/tasks/given.ts';
 import { STEP_KEYS } from '../../engine/modules/tasks/read/taskList.ts';
 import { columnKey } from '../delimited.ts';
@@ -49,22 +49,33 @@ function pickKeys(value: unknown, path: string, known: readonly string[], warnOf
   return picked;
 }
 
-/** Replaces the names of steps in each list of `needs` with their positions. */
-function resolveNeeds(steps: readonly JsonObject[]): void {
-  const indexByName = new Map(steps.map(({ id, name }, k) => [id ?? name, k]));
-  const resolve = (need: unknown): unknown =>
-    typeof need === 'string' ? (indexByName.get(need) ?? need) : need;
-  for (const step of steps) if (Array.isArray(step.needs)) step.needs = step.needs.map(resolve);
+/** Replaces the ids and names of steps in each list of `needs` with their positions. */
+function resolveNeeds(steps: readonly JsonObject[], path: string): void {
+  const positions = new Map<string, number>();
+  for (const key of ['name', 'id'])
+    for (const [k, { [key]: label }] of steps.entries())
+      if (typeof label === 'string' || typeof label === 'number') positions.set(String(label), k);
+  const isNumbered = steps.some(
+    ({ id }) => typeof id === 'number' || (typeof id === 'string' && /^\d+$/.test(id)),
+  );
+  // Where the ids start from 1, only a position can be 0.
+  const needsPosition =
+    !positions.has('0') && steps.some(({ needs }) => Array.isArray(needs) && needs.includes(0));
+  for (const [k, step] of steps.entries()) {
+    if (!Array.isArray(step.needs)) continue;
+    step.needs = step.needs.map((need: unknown) => {
+      if (typeof need === 'string') return positions.get(need) ?? need;
+      if (typeof need !== 'number' || !isNumbered || needsPosition) return need;
+      return positions.get(String(need)) ?? rejectValue(`${path}[${k}].needs`, need, 'the id of a step');
+    });
+  }
 }
 
 function readTaskList(json: unknown, report: ImportReport): JsonObject[] {
   const reported = new Set<string>();
-  const warnOnce: WarnOnce = (subject, warning) => {
-    if (!reported.has(subject)) report.warnings.push(warning);
-    reported.add(subject);
-  };
   const warnOfKey: WarnOnce = (key, warning) => {
-    if (reported.size < MAX_REPORTED_KEYS) warnOnce(key, warning);
+    if (!reported.has(key) && reported.size < MAX_REPORTED_KEYS) report.warnings.push(warning);
+    reported.add(key);
   };
   const tasks = Array.isArray(json) ? json : pickKeys(json, 'the file', ['tasks'], warnOfKey).tasks;
   return expectList(tasks, 'tasks').map((value, i) => {
@@ -77,12 +88,7 @@ function readTaskList(json: unknown, report: ImportReport): JsonObject[] {
     const steps = expectList(task.steps, path).map((step, k) =>
       pickKeys(step, `${path}[${k}]`, [...STEP_KEYS, 'id', 'name'], warnOfKey),
     );
-    if (steps.some(({ id }, k) => typeof id === 'number' && id !== k))
-      warnOnce(
-        'numeric id',
-        `Numeric ids in ${path} are ignored: a number in "needs" is a step's position, from 0.`,
-      );
-    resolveNeeds(steps);
+    resolveNeeds(steps, path);
     return { ...task, steps };
   });
 }

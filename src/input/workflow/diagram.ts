@@ -39,9 +39,6 @@ export interface Diagram {
   hasStates: boolean;
 }
 
-/** A label's closing bracket is missing. */
-export class OpenLabelError extends RangeError {}
-
 export const tooManyNodes = (): RangeError =>
   new RangeError(`too many nodes; expected at most ${MAX_NODES} in a workflow`);
 
@@ -95,7 +92,7 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
       if (styles.size < MAX_BOXES) styles.set(id, style);
     },
     onOpenLabel(problem) {
-      throw new OpenLabelError(problem);
+      throw new RangeError(problem);
     },
   };
   const hasStates = readDiagram(text, listener, warnings) === 'states';

@@ -13,7 +13,6 @@ import {
   type Diagram,
   type Link,
   listAncestors,
-  OpenLabelError,
   resolveGroupLinks,
   tooManyNodes,
 } from './diagram.ts';
@@ -225,9 +224,7 @@ export function readChart(text: string, warnings: string[]): Chart {
 export function isDirectedFlowchart(text: string): boolean {
   try {
     return detectGraphFormat(text)?.name === 'Mermaid' && readChart(text, []).isDirected;
-  } catch (error) {
-    // A diagram with an unclosed label counts, so that it is refused as a workflow. Read as a network, it would
-    // only get a warning.
-    return error instanceof OpenLabelError;
+  } catch {
+    return false;
   }
 }

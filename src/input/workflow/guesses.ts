@@ -110,7 +110,7 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...listNodes(
       'Assumed to choose with equal probability',
-      ({ next }) => next.length > 1 && next.some(({ p }) => p === undefined),
+      ({ next }) => next.filter(({ p }) => p === undefined).length > 1,
     ),
     ...listLine(
       'Percentages that are assumed to be no probabilities',

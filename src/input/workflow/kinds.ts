@@ -47,7 +47,7 @@ import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts
  */
 export type NodeKind = 'modelCall' | 'tool' | 'noWork' | 'store' | 'junction';
 
-export const ASSUMED_TIME = { seconds: { base: 3, variation: 0.3 } } satisfies WorkflowNode;
+export const ASSUMED_TIME = { seconds: 3 } satisfies WorkflowNode;
 export const ASSUMED_TOKENS = { input: 1000, output: 300 } satisfies WorkflowNode;
 
 /** In a smaller chart, all nodes may have one shape by chance. */

@@ -63,7 +63,7 @@ function createNode(
   const created: WorkflowNode = { ...(name !== START && describeWork(kind, node)), next };
   const outgoing = optionalLinks.filter(({ source }) => source === name);
   const optional = [...new Set(outgoing.map(({ target }) => target))];
-  const lacksProbabilities = next.length > 1 && next.some(({ p }) => p === undefined);
+  const lacksProbabilities = next.filter(({ p }) => p === undefined).length > 1;
   const isRoutingGuessed = guess !== undefined || (sideEffects.length > 0 && listTargets(created).length > 1);
   const marked = markAssumed(created, { next: lacksProbabilities, routing: isRoutingGuessed });
   return optional.length > 0 ? markAssumed({ ...marked, optional }, { optional: true }) : marked;

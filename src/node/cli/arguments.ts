@@ -3,7 +3,9 @@ import { InvalidArgumentError } from 'commander';
 import { parseValue } from '../../document/links/valueText.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { rejectFileName } from '../../input/importData.ts';
+import { importFile } from '../../input/importFile.ts';
 import { activatingValues, AUTOMATIC_COLUMNS, kindOfPath } from '../../input/kinds.ts';
+import { withContext } from '../../input/report.ts';
 import type { Level } from '../../analysis/studies/level.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { readTextFile } from '../package/source.ts';
@@ -43,7 +45,10 @@ export function parseAssignment(text: string, previous: ByPath = {}): ByPath {
   }
   // The columns that a saved scenario names belong to the table that is being replaced.
   const columns = dataKind === 'dataset' ? AUTOMATIC_COLUMNS : {};
-  return { ...activatingValues(dataKind), ...columns, ...previous, [path]: readValue(value) };
+  const contents = readTextFile(value.slice(1));
+  // This refuses an ambiguous graph, which a scenario accepts so that saved ones still open.
+  if (dataKind === 'graph') withContext(value.slice(1), () => importFile(contents, '', { kind: dataKind }));
+  return { ...activatingValues(dataKind), ...columns, ...previous, [path]: contents };
 }
 
 /** "agents=1,2,4". */

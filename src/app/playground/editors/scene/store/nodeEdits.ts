@@ -53,14 +53,15 @@ function formatTerm(term: string, factor: number): string {
 
 /** An amount is a number, or a law with a base and further terms. Only the base can be edited. */
 function amountField(key: 'seconds' | 'input' | 'output', label: string, amount: Amount = 0): FieldSpec {
-  const { base = 0, per = {} } = typeof amount === 'number' ? { base: amount } : amount;
+  const { base = 0, per = {}, variation = 0 } = typeof amount === 'number' ? { base: amount } : amount;
   const terms = Object.entries(per).map(([term, factor]) => formatTerm(term, factor));
+  const spread = variation > 0 ? [`± ${formatNumber(100 * variation)}%`] : [];
   const max = key === 'seconds' ? MAX_SECONDS : MAX_TOKENS;
   return {
     key,
     label,
     value: base,
-    suffix: [...terms, ...(key === 'seconds' ? ['s'] : [])].join(' '),
+    suffix: [...terms, ...(key === 'seconds' ? ['s'] : []), ...spread].join(' '),
     // The intercept of a fitted line can be negative.
     min: terms.length > 0 ? -max : 0,
     max,
