@@ -2,7 +2,7 @@
  * What recorded attempts say about voting and about taking the best of several, for each model. The recorded attempts
  * are the pilot, and a task's key is the answer that counts as correct.
  */
-import { extent, groups, mean } from 'd3';
+import { extent, groups, mean, sum } from 'd3';
 import type { Doubt } from '../../input/attempts/finder.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { Attempt, AttemptSet } from '../../input/attempts/read.ts';
@@ -12,6 +12,7 @@ import { type CurvePoint, recordedCurve } from './curve.ts';
 import { type ForecastPoint, forecastAttempts, listSizes } from './forecast.ts';
 import {
   type AttemptParameters,
+  countDisputed,
   estimateParameters,
   shareOfMatches,
   type TaskTally,
@@ -25,6 +26,8 @@ const MAX_MODELS = 100;
 /** Answers are free text if fewer pairs of correct ones, and of wrong ones, match than this. */
 const MIN_CORRECT_MATCHES = 0.5;
 const MIN_WRONG_MATCHES = 0.02;
+/** A vote cannot be scored for an answer with both marks. So few such attempts hardly move the result. */
+const MAX_DISPUTED_SHARE = 0.01;
 /** The smallest pilot on which the forecast was tested. */
 export const TESTED_PILOT = { tasks: 30, attempts: 5 };
 
@@ -82,6 +85,8 @@ function explainMissingVote(tasks: readonly TaskTally[]): string | null {
     [...wrongAnswers.keys()].every((answer) => correctAnswers.has(answer));
   if (mixed.length > 0 && mixed.every(repeatsKey))
     return 'Right and wrong attempts have the same answer, so that column seems to hold the key, and there is no vote. Choose the column with the model’s answers.';
+  if (countDisputed(tasks) > MAX_DISPUTED_SHARE * sum(tasks, ({ attempts }) => attempts))
+    return 'The marks of equal answers disagree, so there is no vote. Give each answer one mark to get one.';
   const isFreeText =
     (shareOfMatches(tasks, 'correctAnswers') ?? 1) < MIN_CORRECT_MATCHES &&
     (shareOfMatches(tasks, 'wrongAnswers') ?? 0) < MIN_WRONG_MATCHES;
@@ -201,6 +206,13 @@ export function analyzeAttempts(
   if (failed.length > 0)
     warnings.push(
       `No attempt${failed.length < chosen.length ? ` of ${listSome(failed, 5)}` : ''} is correct. Check that the run worked, and that the right column was read as the mark.`,
+    );
+  const disputed = sum(chosen, ([, own]) =>
+    countDisputed(groups(own, ({ task }) => task).map(([, one]) => tallyTask(one))),
+  );
+  if (disputed > 0)
+    warnings.push(
+      `Attempts that are marked wrong, although the same answer is also marked correct: ${disputed}.`,
     );
   const allTasks = new Set(chosen.flatMap(([, own]) => own.map(({ task }) => task)));
   return { models, sharesTasks: models.every(({ tasks }) => tasks === allTasks.size), columns, warnings };

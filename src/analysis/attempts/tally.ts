@@ -43,6 +43,12 @@ export function tallyTask(attempts: readonly Attempt[]): TaskTally {
   return tally;
 }
 
+/** The attempts that are marked wrong, although another attempt at their task is marked correct for the same answer. */
+export const countDisputed = (tasks: readonly TaskTally[]): number =>
+  sum(tasks, ({ wrongAnswers, correctAnswers }) =>
+    sum(wrongAnswers, ([answer, count]) => (correctAnswers.has(answer) ? count : 0)),
+  );
+
 const countPairs = (count: number): number => (count * (count - 1)) / 2;
 
 /** The share of pairs of answers to one task that are the same text. Null if there is no pair. */

@@ -2,10 +2,12 @@
  * Grades attempts in a table that has no marks, by comparing each answer with its key (the right answer). An answer
  * may be a model's whole reply, from which the final answer is extracted first.
  */
-import { parseNumber } from '../numbers.ts';
+import { readAnswerNumber, simplifyLatex } from './mathAnswers.ts';
 
 /** A final answer is looked for in this many characters at the end of a reply. */
 const REPLY_END = 400;
+/** A reply may also open with its answer, within this many characters. */
+const REPLY_START = 40;
 /** Longer texts, at the median, are prose that no comparison can grade. */
 const MAX_ANSWER_LENGTH = 40;
 /** If this share of the replies state their answer, the prompt asked for that. */
@@ -24,9 +26,16 @@ const AFTER_ANSWER_IS = [
   /\([A-J]\)|[A-J](?=[.*)]|$)/,
   // A number such as "$1,200.50" that does not start a fraction or a power.
   /\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])/,
-  // A short text that ends the reply.
-  /[^*]{1,40}(?=\**\.?$)/,
+  // A short text that ends the reply, unless it states an answer itself.
+  /(?!.*\banswer(?: is\b|\**:))[^*]{1,40}(?=\**\.?$)/,
 ];
+
+/**
+ * Captures the capital of "Answer: B, because…". It is no answer in "B or C" or "B, C", and neither is the first word
+ * of "A lot" or "I think".
+ */
+const LETTER_BEFORE_REASON =
+  /\b(?:[Aa]nswer|ANSWER)(?: is\b:?|\**:)[\s*$(]*(?:[Oo]ption )?([A-J])(?![\w'’])(?!(?:,| and| or| &) ?[A-J]\b)(?!(?<=[AI]) (?!because|since|as )[a-z])/g;
 
 /** The ways in which prompts ask for a final answer, the most explicit first. Each captures the answer. */
 const STATED_ANSWERS = [
@@ -37,39 +46,53 @@ const STATED_ANSWERS = [
   /"(?:final_)?answer": ?"?((?:[^"\\]|\\.)*?)"? ?\}[ `]*$/g,
   // The convention of GSM8K: "#### 18".
   /#### ?(\S+)$/g,
-  new RegExp(`${ANSWER_IS.source}(${AFTER_ANSWER_IS.map(({ source }) => source).join('|')})`, 'gi'),
 ];
+const ANSWER_IN_PROSE = new RegExp(
+  `${ANSWER_IS.source}(${AFTER_ANSWER_IS.map(({ source }) => source).join('|')})`,
+  'gi',
+);
 
 const DOLLARS_AND_FULL_STOP = /^\$|\$?\.?$/g;
 /** Matches \text{x}, "x" or **x**. */
-const WRAPPED = /^(?:\\text\{(?<inLatex>.*)\}|(?<quote>["'`]|\*\*)(?<inQuotes>.+?)\.?\k<quote>)$/;
+const WRAPPED =
+  /^(?:\\(?:text|textbf|mathrm)\{(?<inLatex>.*)\}|(?<quote>["'`]|\*\*)(?<inQuotes>.+?)\.?\k<quote>)$/;
 const LETTER_IN_PARENTHESES = /^\(([a-z])\)$/i;
-const NUMBER = /^[+-]?[\d.,]{1,15}$/;
-/** As in "1,5", which may be a decimal or a list, and so stays text. */
-const AMBIGUOUS_COMMA = /^\d+,\d\d?$/;
+const OPTION_LETTER = /^\(?[A-J]\)?$/i;
 
 export const isNoAnswerMarker = (cell: string): boolean => NO_ANSWER.test(cell);
 
-/** The last answer that a reply states as such, as in "The answer is 18." */
-export function findStatedAnswer(reply: string): string | undefined {
+function findLast(reply: string, patterns: readonly RegExp[]): string | undefined {
   const end = reply.slice(-REPLY_END);
-  for (const pattern of STATED_ANSWERS) {
-    const lastMatch = [...end.matchAll(pattern)].at(-1);
-    const answer = lastMatch?.[1].trim();
+  for (const pattern of patterns) {
+    const answer = [...end.matchAll(pattern)].at(-1)?.[1].trim();
     if (answer) return answer;
   }
   return undefined;
 }
 
-/** The form in which answers and keys are compared: "\boxed{1,000}" equals "1000.0", and "(b)" equals "B". */
-export function normalizeAnswer(cell: string): string {
-  const text = (findStatedAnswer(cell) ?? cell)
+/** The last answer that a reply states as such, as in "The answer is 18." */
+export const findStatedAnswer = (reply: string): string | undefined =>
+  findLast(reply, [...STATED_ANSWERS, ANSWER_IN_PROSE]);
+
+/** The letter that a reply chooses, at its end or in its first words. Any reason may follow it. */
+function findChosenLetter(reply: string): string | undefined {
+  const first = [...reply.slice(0, REPLY_START).matchAll(LETTER_BEFORE_REASON)].at(0)?.[1];
+  return findLast(reply, [...STATED_ANSWERS, LETTER_BEFORE_REASON, ANSWER_IN_PROSE]) ?? first;
+}
+
+/**
+ * The form in which answers and keys are compared: "\boxed{1,000}" equals "1000.0", and "(b)" equals "B". The `key`
+ * only says whether the question is multiple choice.
+ */
+export function normalizeAnswer(cell: string, key = ''): string {
+  const stated = OPTION_LETTER.test(key) ? findChosenLetter(cell) : findStatedAnswer(cell);
+  const text = simplifyLatex(stated ?? cell)
     .replace(DOLLARS_AND_FULL_STOP, '')
     .replace(WRAPPED, '$<inLatex>$<inQuotes>')
     .replace(LETTER_IN_PARENTHESES, '$1')
     .toLowerCase();
-  const number = NUMBER.test(text) && !AMBIGUOUS_COMMA.test(text) ? parseNumber(text) : Number.NaN;
-  return Number.isNaN(number) ? text.replaceAll(' ', '') : String(number);
+  const number = readAnswerNumber(text);
+  return Number.isFinite(number) ? String(number) : text.replaceAll(' ', '');
 }
 
 /** Whether most of the filled cells are short enough to be final answers, and not prose or code. */
@@ -81,7 +104,7 @@ export function isShortText(cells: readonly string[]): boolean {
 
 /** 1 where an answer equals its key, and otherwise 0. */
 export const compareWithKeys = (answers: readonly string[], keys: readonly string[]): number[] =>
-  answers.map((answer, row) => Number(normalizeAnswer(answer) === normalizeAnswer(keys[row])));
+  answers.map((answer, row) => Number(normalizeAnswer(answer, keys[row]) === normalizeAnswer(keys[row])));
 
 /** Whether a reply stops in mid-sentence without a final answer, as when its tokens ran out. */
 export const isCutOff = (reply: string): boolean =>
@@ -96,7 +119,7 @@ export function canCompare(answers: readonly string[], keys: readonly string[]):
   const pairs = answers.flatMap((answer, row) => {
     // A reply that was cut off before its answer is simply wrong, and is no sign that the others are prose.
     if (statesAnswers && isCutOff(answer)) return [];
-    return { answer: normalizeAnswer(answer), key: normalizeAnswer(keys[row]) };
+    return { answer: normalizeAnswer(answer, keys[row]), key: normalizeAnswer(keys[row]) };
   });
   const withKey = pairs.filter(({ key }) => key !== '');
   const exact = withKey.filter(({ answer, key }) => answer === key);

@@ -95,7 +95,7 @@ function createRowGrader({ table, at }: AttemptLayout): (row: TextRow) => number
     return ({ cells }) =>
       isMissing(cells[at.key] ?? '')
         ? undefined
-        : Number(normalizeAnswer(cells[at.answer] ?? '') === normalizeAnswer(cells[at.key]));
+        : Number(normalizeAnswer(cells[at.answer] ?? '', cells[at.key]) === normalizeAnswer(cells[at.key]));
   const gradeOf = createGrader(cellsOf(table, at.correct));
   // Some harnesses give an attempt that crashed no mark, but fill a column such as "failure_mode". It counts as wrong.
   const crashes = [...table.names.keys()].filter((column) => isCrashName(table.names[column]));
@@ -134,10 +134,10 @@ function shareByColumns<T>(columns: readonly number[], read: (row: TextRow) => T
 }
 
 /** An answer that is compared with a key is normalized, and counts as missing if the reply was cut off. */
-function readAnswer(cell: string, hasKey: boolean): string | undefined {
+function readAnswer(cell: string, key: string | undefined): string | undefined {
   if (isMissing(cell)) return undefined;
-  if (!hasKey) return cell;
-  return isCutOff(cell) ? undefined : normalizeAnswer(cell);
+  if (key === undefined) return cell;
+  return isCutOff(cell) ? undefined : normalizeAnswer(cell, key);
 }
 
 function describeErrors({ table, at }: AttemptLayout, wrong: readonly TextRow[]): string[] {
@@ -229,7 +229,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     (row, i): Attempt => ({
       task: at.task.map((column) => row.cells[column]).join(' '),
       correct: grades[i] === 1,
-      answer: readAnswer(row.cells[at.answer] ?? '', at.key !== ABSENT),
+      answer: readAnswer(row.cells[at.answer] ?? '', at.key === ABSENT ? undefined : row.cells[at.key]),
       model: modelOf(row),
       tokens: tokensOf(row),
       cost: costOf(row),
