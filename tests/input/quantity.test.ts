@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { conversionFactor } from '../../src/input/tables/quantity.ts';
+import { conversionFactor, unitInName } from '../../src/input/tables/quantity.ts';
 
 it.each([
   ['ms', 's', 0.001],
@@ -17,4 +17,22 @@ it.each([
   ['MB/s', 'MB'],
 ])('%s does not convert to %s', (from, to) => {
   expect(conversionFactor(from, to)).toBeNaN();
+});
+
+it.each([
+  ['duration_min', 'min'],
+  ['Time in min', 'min'],
+  ['Time (in minutes)', 'minutes'],
+  ['elapsedMs', 'Ms'],
+  ['wall-h', 'h'],
+  ['Hours to finish', 'Hours'],
+  ['latency_ms_min', 'ms'],
+  ['throughput_min', ''],
+  ['Tasks per min', ''],
+  ['Tasks an hour', ''],
+  ['min', ''],
+])('finds the unit of %j', (name, unit) => expect(unitInName(name)).toBe(unit));
+
+it('takes "min" for a minimum beside other statistics', () => {
+  expect(unitInName('time_min', ['threads', 'time_min', 'time_max'])).toBe('');
 });

@@ -243,7 +243,7 @@ describe('answers', () => {
     ['**Answer**: C. It fits', 'c'],
     ['The answer is: $1,250.50 in all', '1250.5'],
     ['The answer is -3 degrees', '-3'],
-    ['The answer is 3/4.', '3/4'],
+    ['The answer is 3/4.', '0.75'],
     ['$\\text{Yes}$.', 'yes'],
     ['"Rome."', 'rome'],
     ['**7.0**', '7'],
@@ -312,7 +312,7 @@ describe('quantities', () => {
 
   it('have the unit that ends their column’s name', () => {
     const names = split('Time (ms)|Mean [min]|wall_s|time_min|speedup x|time (total)|(ms) total');
-    expect(names.map(unitInName)).toEqual(['ms', 'min', 's', '', '', '', '']);
+    expect(names.map((name) => unitInName(name))).toEqual(['ms', 'min', 's', 'min', '', '', '']);
     expect(split('ns/op|op / s|Gbps|B/op').map(classifyUnit)).toEqual(['time', 'rate', 'rate', undefined]);
   });
 });

@@ -58,7 +58,7 @@ function readNumbers(
   mark: DecimalMark,
 ): Column {
   const name = table.names[column];
-  const declared = table.units?.get(name) ?? unitInName(name);
+  const declared = table.units?.get(name) ?? unitInName(name, table.names);
   const unit = chooseUnit(declared, quantities);
   const hasSeveralUnits = quantities.some((one) => one?.unit && conversionFactor(one.unit, unit) !== 1);
   const hasMarkers = marksFailures(name, unit, quantities);

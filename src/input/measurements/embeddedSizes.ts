@@ -1,6 +1,6 @@
 /** Takes sizes out of names such as "BM_Queue/threads:4" or "./pack -j 4", so that the rest names a curve. */
 import { type CellTable, cellsOf, checkWidth } from '../tables/cells.ts';
-import { isLabelName, isOneAgentName, kindFromName, sizeNameScore } from './names.ts';
+import { AGENT_COUNT_NAME_SCORE, isLabelName, isOneAgentName, kindFromName, sizeNameScore } from './names.ts';
 import { parseQuantity } from '../tables/quantity.ts';
 
 const MAX_NAME_LENGTH = 500;
@@ -17,6 +17,25 @@ const WORD_AT_START = /^[ _-]?([A-Za-z]+)/;
 const SIZE_AFTER_WORDS =
   /^\p{L}[\p{L} -]{0,30}(?:[([](?:\p{L}{1,12} ?= ?)?|[=:] ?)(\d+)(?: \p{L}{1,12})?[)\]]?$/u;
 const UNNAMED = 'argument';
+const NOUN_AFTER_ONE = /(?<=(?<![\d.])1[ _-]?)[a-z]+/gi;
+const NUMBER_WORDS: Readonly<Record<string, number>> = {
+  single: 1,
+  one: 1,
+  two: 2,
+  three: 3,
+  four: 4,
+  five: 5,
+  six: 6,
+  seven: 7,
+  eight: 8,
+  ten: 10,
+  twelve: 12,
+  sixteen: 16,
+  thirtytwo: 32,
+  sixtyfour: 64,
+};
+/** Captures the number and the noun of "two_threads" or of the end of "lockTwoThreads". */
+const NUMBER_IN_WORDS = new RegExp(`(${Object.keys(NUMBER_WORDS).join('|')})([ _-]?[a-z]+)`, 'gi');
 
 /** A number inside a name. For "threads:4", `name` is "threads", and `at` is the position of the "4". */
 interface EmbeddedNumber {
@@ -101,6 +120,35 @@ function maskSize(table: CellTable, column: number, sizeColumn: number): CellTab
   return { ...table, rows };
 }
 
+/** Turns "lockTwoThreads" into "lock2Threads". Only a number that counts agents is changed. */
+export const withDigits = (text: string): string =>
+  text.replace(NUMBER_IN_WORDS, (whole, word: string, noun: string, at: number) => {
+    const startsWord = /[A-Z]/.test(word[0]) || !/[a-z]/i.test(text.charAt(at - 1));
+    const countsAgents = startsWord && sizeNameScore(noun) === AGENT_COUNT_NAME_SCORE;
+    return countsAgents ? NUMBER_WORDS[word.toLowerCase()] + noun : whole;
+  });
+
+/** Spells the sizes in each column alike, so that "one thread" and "2 threads" are two sizes of one curve. */
+function unifySizeWords(table: CellTable): CellTable {
+  const columns = table.names.map((_, column) => {
+    const written = cellsOf(table, column);
+    const spelled = written.map(withDigits);
+    // On its own, a name such as "single thread" is that of a design.
+    const isSweep = new Set(spelled.filter((cell, row) => cell !== written[row] || /\d/.test(cell))).size > 1;
+    const cells = isSweep ? spelled : written;
+    const words = new Set(cells.flatMap((cell) => cell.match(/[a-z]+/gi) ?? []));
+    const pluralOf = (noun: string): string =>
+      [`${noun}s`, `${noun}es`].find((word) => words.has(word)) ?? noun;
+    return cells.map((cell) =>
+      cell.replace(NOUN_AFTER_ONE, (noun) => (isOneAgentName(noun) ? pluralOf(noun) : noun)),
+    );
+  });
+  return {
+    ...table,
+    rows: table.rows.map(({ line }, row) => ({ line, cells: columns.map((cells) => cells[row]) })),
+  };
+}
+
 /** In a column of sizes that has plain numbers too, reads "serial (1)" or "auto = 16" as its number. */
 function dropWordsBeforeSizes(table: CellTable): CellTable {
   const holdsSizes = table.names.map(
@@ -143,7 +191,7 @@ function countStatedSizes(texts: readonly string[]): number {
 export function separateEmbeddedSizes(written: CellTable): CellTable {
   // A tool's format may say which column has sizes in its text.
   if (written.sizesIn !== undefined) return extractSizes(written, written.names.indexOf(written.sizesIn));
-  const table = dropWordsBeforeSizes(written);
+  const table = dropWordsBeforeSizes(unifySizeWords(written));
   const { names, rows } = table;
   const columns = [...names.keys()];
   const isMostly = (column: number, test: (cell: string) => boolean): boolean =>

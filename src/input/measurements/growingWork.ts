@@ -6,7 +6,18 @@ import { extent, mean } from 'd3';
 import { quote } from '../report.ts';
 import { conversionFactor } from '../tables/quantity.ts';
 import type { Choice } from './choose.ts';
-import { countsWork, isPerItemName } from './names.ts';
+import {
+  countsWork,
+  endsInAgentsName,
+  isLabelName,
+  isOverheadName,
+  isPerItemName,
+  isReferenceName,
+  isRequestCountName,
+  isSpreadName,
+  kindFromName,
+  sizeNameScore,
+} from './names.ts';
 import {
   detailOf,
   findMainGroup,
@@ -44,21 +55,44 @@ function withRateColumn(table: MeasurementTable, name: string, work: string, tim
   };
 }
 
+/**
+ * The column that counts the work, if more of it was done at larger sizes. Throws a RangeError if a column of unknown
+ * meaning would turn a rising time into a gain.
+ */
+function findGrowingWork(table: MeasurementTable, reading: Reading): string | undefined {
+  const { x, y } = reading;
+  const time = measureGrowth(table, reading);
+  const growthOf = (name: string): number => measureGrowth(table, { ...reading, y: name }).value;
+  const growing = numericColumns(table).filter((name) => {
+    const growth = name === x || name === y ? 1 : growthOf(name);
+    return growth > CLEAR_GROWTH && growth / time.value <= MAX_SUPERLINEAR * time.size;
+  });
+  const named = growing.find((name) => countsWork(name, x) || isRequestCountName(name));
+  if (named !== undefined || time.value < 1 / CLEAR_GROWTH) return named;
+  const isUnknownCount = (name: string): boolean =>
+    !kindFromName(name, detailOf(table, name).unit) &&
+    ![sizeNameScore, endsInAgentsName, isLabelName, isSpreadName, isReferenceName, isOverheadName].some(
+      (test) => test(name),
+    ) &&
+    valuesOf(table, name).every((value) => value === null || Number.isInteger(value));
+  const unknown = growing.find((name) => isUnknownCount(name) && growthOf(name) > CLEAR_GROWTH * time.value);
+  if (unknown === undefined) return undefined;
+  throw new RangeError(
+    `${quote(unknown)} grows with ${quote(x)}. Is it the work that was done? If so, rename it to ${quote(`${unknown} done`)}. If not, remove it, or pass --y ${quote(y)}`,
+  );
+}
+
 /** If a guessed time stands beside a growing count of tasks, the table and the reading with the tasks per second. */
 export function readAsTaskRate(
   table: MeasurementTable,
   { reading, ambiguities }: Choice,
 ): (Choice & { table: MeasurementTable }) | undefined {
   const { x, y, kind } = reading;
-  if (kind !== 'time' || detailOf(table, y).role || isPerItemName(y)) return undefined;
-  const growthOf = (name: string): number => measureGrowth(table, { ...reading, y: name }).value;
-  const work = numericColumns(table).find(
-    (name) => name !== x && countsWork(name, x) && growthOf(name) > CLEAR_GROWTH,
-  );
+  if (kind !== 'time' || detailOf(table, y).role || detailOf(table, y).kind || isPerItemName(y))
+    return undefined;
+  const work = findGrowingWork(table, reading);
   const rate = `${work} per second`;
   if (work === undefined || table.columns.includes(rate)) return undefined;
-  const time = measureGrowth(table, reading);
-  if (growthOf(work) / time.value > MAX_SUPERLINEAR * time.size) return undefined;
   const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.`;
   return {
     table: withRateColumn(table, rate, work, y),

@@ -18,6 +18,8 @@ const TIME_UNITS = [
   { seconds: 60, names: 'm min mins minute minutes' },
   { seconds: 3600, names: 'h hr hrs hour hours' },
   { seconds: 86_400, names: 'd day days' },
+  { seconds: 7 * 86_400, names: 'weeks' },
+  { seconds: 30 * 86_400, names: 'months' },
 ];
 /** The length of a unit of time, by any of its names. */
 const SECONDS = new Map(
@@ -125,15 +127,38 @@ const RATE_IN_KEY = /(?:^|_)(toks?|tokens|reqs?|requests|ops|msgs|items|samples|
 /** In "time_per_tok_s" and "first_tok_s", the last word is a unit of time after all. */
 const TIME_IN_KEY = /time|latency|duration|wait|(?:per|first|inter)_[a-z]+_(?:s|sec)$/i;
 
-/** The unit in a name such as "Time (ms)", "Mean [s]" or "wall_ms", or an empty string. */
-export function unitInName(name: string): string {
+/** These are more often a minimum or a variable than a duration. */
+const DOUBTFUL_UNIT = /^(?:min|m|d|x)$/i;
+const TIME_WORD = /time|duration|elapsed|latency|wall|makespan|wait|delay|^in$/i;
+const STATISTIC = /^(?:min|max|mean|avg|average|median|std|stddev|p\d+)$/i;
+/** A unit that is clear at the start of a name, as in "minutes to finish". */
+const SPELLED_UNIT = /^(?:(?:milli|micro|nano)?seconds|minutes|hours|days|weeks|months|secs|mins|hrs)$/i;
+
+/** Splits at spaces, punctuation and the capital of "durationMs". A unit such as "MiB" or "tok/s" stays whole. */
+const splitName = (name: string): string[] => name.split(/[ _.,-]+|(?<=[a-z]{3})(?=[A-Z][a-z]*$)/);
+
+/**
+ * The unit in a name such as "Time (ms)", "wall_ms" or "Time in min", or an empty string. Among `siblings` such as
+ * "time_max", the end of "time_min" is a minimum.
+ */
+export function unitInName(name: string, siblings: readonly string[] = []): string {
   const counted = RATE_IN_KEY.exec(name)?.[1];
   if (counted && !TIME_IN_KEY.test(name)) return `${counted}/s`;
-  const bracketed = /[[(]([^[\]()]{1,20})[\])]$/.exec(name)?.[1];
-  const words = name.split(/[ _.]/);
+  const bracketed = /[[(](?:in )?([^[\]()]{1,20})[\])]$/.exec(name)?.[1];
+  if (bracketed) return isKnownUnit(bracketed) ? bracketed : '';
+  const words = splitName(name);
+  const last = words.at(-1) ?? '';
+  const stem = words.slice(0, -1);
   // "Tasks per hour" are not measured in hours.
-  if (!bracketed && words.at(-2)?.toLowerCase() === 'per') return '';
-  const last = bracketed ?? words.at(-1) ?? '';
-  // These are more often a minimum or a variable than a duration.
-  return isKnownUnit(last) && (bracketed || !/^(?:min|m|d|x)$/i.test(last)) ? last : '';
+  if (/^(?:per|an?)$/i.test(stem.at(-1) ?? '')) return '';
+  if (isKnownUnit(last) && !DOUBTFUL_UNIT.test(last)) return last;
+  const beforeStatistic = STATISTIC.test(last) && stem.length > 1 ? unitInName(stem.join('_')) : '';
+  if (beforeStatistic) return beforeStatistic;
+  const isOtherStatistic = (sibling: string): boolean =>
+    sibling !== name &&
+    STATISTIC.test(splitName(sibling).at(-1) ?? '') &&
+    splitName(sibling).slice(0, -1).join() === stem.join();
+  const endsInUnit = SECONDS.has(last.toLowerCase()) && stem.some((word) => TIME_WORD.test(word));
+  if (endsInUnit && !siblings.some(isOtherStatistic)) return last;
+  return SPELLED_UNIT.test(words[0]) ? words[0] : '';
 }

@@ -1,5 +1,6 @@
 /** Fitted laws in words. */
 import { formatFixed, formatNumber, formatQuantity } from '../../../engine/contract/format.ts';
+import { SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
 import type { Bounded } from '../regression.ts';
 import type { LawFit } from './candidate.ts';
 import type { ScalingFit } from './fit.ts';
@@ -12,6 +13,16 @@ export const formatBounded = (
   { value, low, high }: Bounded,
   format: (value: number) => string = formatNumber,
 ): string => `${format(value)} (${format(low)} to ${format(high)})`;
+
+/** A value of the column `name`. A slow rate per second is given as people count it, such as "30 an hour". */
+export function formatSlowRate(
+  value: number,
+  name: string,
+  format: (value: number) => string = formatNumber,
+): string | undefined {
+  if (!/(?: per second|\/s)$/.test(name) || !(Math.abs(value) < 1)) return undefined;
+  return `${format(SECONDS_PER_HOUR * value)} an hour`;
+}
 
 const formatExponent = (value: number): string => formatFixed(value);
 

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import type { MeasuredData, ScalingSettings } from '../../../content/schema/document.ts';
 import { say } from '../../../content/examples/finding.ts';
+import { formatSlowRate } from '../../../analysis/statistics/scaling/describe.ts';
 import { MIN_SIZES } from '../../../analysis/statistics/scaling/fit.ts';
 import { describeParts } from '../../../analysis/studies/scaling/causeSentences.ts';
 import { describePrediction, type Subject } from '../../../analysis/studies/scaling/findings.ts';
@@ -51,8 +52,8 @@ function subjectOfData(data: MeasuredData): Subject {
     better: data.kind === 'rate' || data.kind === 'score' ? 'more' : 'less',
     unit,
     isMeasured: true,
-    format: (value) => formatQuantity(value, unit),
-    formatRoughly: (value) => formatRoughly(value, unit),
+    format: (value) => formatSlowRate(value, data.y) ?? formatQuantity(value, unit),
+    formatRoughly: (value) => formatSlowRate(value, data.y, formatRoughly) ?? formatRoughly(value, unit),
     formatSize: (n) =>
       isPlural ? `${formatNumber(n)} ${inSentence(sizeName)}` : `${sizeName} = ${formatNumber(n)}`,
   };

@@ -7,15 +7,18 @@
  */
 
 import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
+import { isNumeric } from '../../numbers.ts';
 import { listSome } from '../../report.ts';
 import { type CellRecord, type CellTable, recordsOf, tableOfRecords } from '../../tables/cells.ts';
 import { flatten, objectsIn } from '../../tables/json.ts';
+import { withDigits } from '../embeddedSizes.ts';
 import type { Tool } from './tool.ts';
 
 type Result = { line: number; fields: CellRecord };
 
 /** Throughput, average time, sampled time and single-shot time. */
 const MODES = ['thrpt', 'avgt', 'sample', 'ss'];
+const THREADS_IN_NAME = /\d+_?thread|threads?_?\d+/i;
 
 /** Keeps the primary results of the first mode, because the modes' scores measure different things. */
 function tableOfResults(all: readonly Result[], delimiter?: string): CellTable {
@@ -28,7 +31,12 @@ function tableOfResults(all: readonly Result[], delimiter?: string): CellTable {
       const kept = [...fields].filter(([key]) => /^(?:Benchmark|Threads|Param: .*)$/.test(key));
       return { line, fields: new Map([...kept, ['Score', `${fields.get('Score')} ${fields.get('Unit')}`]]) };
     });
-  const variesThreads = new Set(results.map(({ fields }) => fields.get('Threads'))).size > 1;
+  // A summary without its log shows the threads only in the names of the methods.
+  const threads = results.map(
+    ({ fields }) =>
+      fields.get('Threads') || THREADS_IN_NAME.exec(withDigits(fields.get('Benchmark') ?? ''))?.[0],
+  );
+  const variesThreads = new Set(threads).size > 1;
   // Outside the throughput mode, a score is the time of one operation in each thread.
   const timeKind = variesThreads ? 'latency' : 'time';
   return {
@@ -65,12 +73,14 @@ function readSummaryRow(
   const [name, ...values] = words;
   const mode = values[parameters.length];
   if (!MODES.includes(mode)) return null;
-  const hasError = words.at(-3) === '±';
+  // A console that cannot encode "±" prints another character or none, so the score is found by its position.
+  const numbers = values.slice(parameters.length + 1, -1);
+  const hasError = numbers.length > 2 && isNumeric(numbers[1]);
   return flatten({
     Benchmark: name,
     Mode: mode,
     Threads: findThreads(name),
-    Score: words.at(hasError ? -4 : -2),
+    Score: numbers.at(hasError ? 1 : -1),
     Unit: words.at(-1),
     ...Object.fromEntries(parameters.map((key, i) => [key, values[i]])),
   });

@@ -1,10 +1,11 @@
 import { type Command, Option } from 'commander';
-import { formatFixed } from '../../../engine/contract/format.ts';
+import { formatFixed, formatNumber } from '../../../engine/contract/format.ts';
 import { type CurveFit, fit, type FitOptions, type Fitted } from '../../package/fit.ts';
 import {
   describeParameters,
   describeVerdict,
   formatBounded,
+  formatSlowRate,
   RANKING_NOTE,
 } from '../../../analysis/statistics/scaling/describe.ts';
 import { valueKinds } from '../../../analysis/statistics/scaling/fit.ts';
@@ -20,6 +21,7 @@ Examples:
 
 function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted): string {
   const { points, fits, prediction } = fitted;
+  const format = (value: number): string => formatSlowRate(value, y) ?? formatNumber(value);
   const rows = fits.map(({ law, formula, error, parameters }) => [
     law,
     formula,
@@ -29,9 +31,9 @@ function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted): string {
       .join(', '),
   ]);
   return [
-    `${[describeVerdict(fitted), ...describeParameters(fitted)].join('; ')}.`,
+    `${[describeVerdict(fitted), ...describeParameters(fitted, format)].join('; ')}.`,
     `${y} (read as a ${kind}) against ${x}, ${points} points.`,
-    ...(prediction ? [`Predicted at ${x} = ${prediction.n}: ${formatBounded(prediction)}.`] : []),
+    ...(prediction ? [`Predicted at ${x} = ${prediction.n}: ${formatBounded(prediction, format)}.`] : []),
     '',
     formatColumns([['law, best first', 'formula', 'error', 'parameters (95% confidence interval)'], ...rows]),
   ].join('\n');

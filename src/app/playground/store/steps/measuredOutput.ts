@@ -7,7 +7,8 @@ import { formatPeriod, formatStepTime } from '../../../../engine/contract/proces
 import { countAgents } from '../../../../findings/process/changes.ts';
 import type { MeasuredPoint } from '../../../../findings/process/measured.ts';
 import { detailOf, findMainGroup, groupsOf } from '../../../../input/measurements/table.ts';
-import { isTimeUnit, readDuration, readRate, tidy } from './phrases.ts';
+import { conversionFactor, unitInName } from '../../../../input/tables/quantity.ts';
+import { readRate, tidy } from './phrases.ts';
 import type { Work } from './table.ts';
 
 /** The field lists repeated sizes up to this many entries, and their means beyond. */
@@ -26,11 +27,10 @@ export interface MeasuredOutput {
   text: string;
 }
 
-/** The seconds in the unit of a time, or in the period of a rate. Undefined if the label has none, and NaN if it is unknown. */
-function readUnitSeconds(label: string, isTime: boolean): number | undefined {
-  if (!isTime) return readRate(`1 ${label}`)?.seconds;
-  const unit = label.split(' ').findLast(isTimeUnit);
-  return unit === undefined ? undefined : readDuration('1', unit);
+/** The seconds in the unit of a time. Undefined if the table has none, and NaN if it is unknown. */
+function readTimeUnit(data: MeasuredData): number | undefined {
+  const [unit] = (detailOf(data, data.y).unit ?? unitInName(data.y, data.columns)).split('/');
+  return unit ? conversionFactor(unit, 's') : undefined;
 }
 
 function convertTable(data: MeasuredData): MeasuredOutput | undefined {
@@ -43,7 +43,8 @@ function convertTable(data: MeasuredData): MeasuredOutput | undefined {
     .split(/[ /]/)
     .some((word) => NOT_TASKS.test(word));
   if (countsOther || (!isTime && data.kind !== 'rate')) return undefined;
-  const stated = labels.map((label) => readUnitSeconds(label, isTime)).find((one) => one !== undefined);
+  const periods = labels.map((label) => readRate(`1 ${label}`)?.seconds);
+  const stated = isTime ? readTimeUnit(data) : periods.find((one) => one !== undefined);
   const seconds = stated ?? (isTime ? 1 : SECONDS_PER_HOUR);
   const groups = groupsOf(data, data);
   const { pairs = [] } = groups.at(findMainGroup(groups, data.curve)) ?? {};

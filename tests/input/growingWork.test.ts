@@ -1,0 +1,41 @@
+import { expect, it } from 'vitest';
+import { formatSlowRate } from '../../src/analysis/statistics/scaling/describe.ts';
+import { readMeasurements } from '../../src/input/measurements/read.ts';
+import { valuesOf } from '../../src/input/measurements/table.ts';
+
+const table = (work: string, time: string): string =>
+  `agents,${work},${time}\n1,10,20\n2,20,21\n4,40,23\n8,80,27`;
+
+function firstValue(text: string): [kind: string, value: number | null] {
+  const { table: read, reading } = readMeasurements(text);
+  return [reading.kind, valuesOf(read, reading.y)[0]];
+}
+
+it.each(['duration_min', 'time_min', 'Time in min', 'Time (min)', 'minutes'])(
+  'reads %j in minutes',
+  (time) => {
+    expect(firstValue(table('tasks', time))).toEqual(['rate', 10 / 1200]);
+  },
+);
+
+it.each(['tests', 'samples', 'PRs merged', 'widgets done'])('takes %j for the work', (work) => {
+  expect(firstValue(table(work, 'time_s'))).toEqual(['rate', 0.5]);
+});
+
+it('takes requests for the work, unless each user sends equally many', () => {
+  expect(firstValue('users,requests,wall_s\n1,10,10\n2,10,11\n4,20,13')).toEqual(['rate', 1]);
+});
+
+it('asks about an unknown count that would turn a rising time into a gain', () => {
+  expect(() => readMeasurements(table('widgets', 'time_s'))).toThrow('Is it the work that was done?');
+  expect(readMeasurements(table('widgets', 'time_s'), { y: 'time_s' }).reading.kind).toBe('time');
+  expect(firstValue(table('retries', 'time_s'))).toEqual(['time', 20]);
+});
+
+it('says a slow rate by the hour', () => {
+  expect(formatSlowRate(10 / 1200, 'tasks per second')).toBe('30 an hour');
+  expect([formatSlowRate(2, 'tasks per second'), formatSlowRate(0.5, 'time_s')]).toEqual([
+    undefined,
+    undefined,
+  ]);
+});
