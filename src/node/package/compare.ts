@@ -16,7 +16,7 @@ import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { rejectUnknownOptions } from './knownOptions.ts';
 import { loadSource } from './source.ts';
-import { typedValues } from './typedValues.ts';
+import { rejectMixedShares, typedValues } from './typedValues.ts';
 import { study, type StudyOptions } from './study.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
@@ -109,11 +109,14 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     normalizeDesign(scenario, designs[names[0]], warnings),
     normalizeDesign(scenario, designs[names[1]], warnings),
   ] as const;
+  const scenarios = pair.map((design) => completeScenario(patched(scenario, design)));
+  // A range that starts at 0 has shares too, such as the value halfway to 1.
+  for (const [path, [from, to]] of Object.entries(within ?? {}))
+    rejectMixedShares(scenarios, path, [(from + Math.min(to, 1)) / 2, to]);
 
   const ablations = partsStudy(scenario, pair);
   const { rows } = await runStudy({ designs: ablations.designs, vary: {}, seeds });
   const { first, second } = selectUnablated(rows, ablations.mechanisms.length, measure);
-  const scenarios = pair.map((design) => completeScenario(patched(scenario, design)));
   const better = givenDirection ?? declaredDirection(measure, scenarios);
   const comparison = {
     means: { [names[0]]: estimate(first), [names[1]]: estimate(second) },

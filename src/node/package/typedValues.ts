@@ -16,6 +16,9 @@ function findParam(scenario: unknown, path: string): Param | undefined {
   return module?.params[keys[keys.length - 1]];
 }
 
+const findFirstParam = (scenarios: readonly unknown[], path: string): Param | undefined =>
+  scenarios.map((one) => findParam(one, path)).find(Boolean);
+
 function takesText(scenario: unknown, path: string): boolean {
   const kind = findParam(scenario, path)?.kind;
   return path === 'title' || kind === 'text' || kind === 'choice';
@@ -68,7 +71,7 @@ const toText = (value: Value): string => (typeof value === 'string' ? value : JS
 /** The value as the first of the `scenarios` that has the parameter takes it. It is text if any takes text. */
 function typedValue(scenarios: readonly unknown[], path: string, value: Value): Value {
   if (scenarios.some((one) => takesText(one, path))) return toText(value);
-  return readPercentage(scenarios.map((one) => findParam(one, path)).find(Boolean), path, value);
+  return readPercentage(findFirstParam(scenarios, path), path, value);
 }
 
 /** Gives each value the type that its parameter takes. Modules that `values` selects count too. */
@@ -107,18 +110,23 @@ export function typedAxes(
     Object.entries(axes).map(([path, values]) => {
       if (!Array.isArray(values)) return [path, values];
       const typed = values.map((value) => typedValue(scenarios, path, value));
-      rejectMixedShares(scenarios.map((one) => findParam(one, path)).find(Boolean), path, typed);
+      rejectMixedShares(scenarios, path, typed);
       return [path, typed];
     }),
   );
 }
 
 /** Throws a RangeError for counts of agents among shares, because 1 then looks like 100% but means one agent. */
-function rejectMixedShares(param: Param | undefined, path: string, values: readonly Value[]): void {
+export function rejectMixedShares(
+  scenarios: readonly unknown[],
+  path: string,
+  values: readonly Value[],
+): void {
+  const param = findFirstParam(scenarios, path);
   if (param?.kind !== 'number' || !values.some((value) => holdsShare(param, Number(value)))) return;
   const count = values.find((value) => Number(value) >= 1);
   if (count !== undefined)
     throw new RangeError(
-      `vary.${path}: ${show(count)} is a number of agents, but the values below 1 are shares; expected numbers of agents throughout`,
+      `${path}: ${show(count)} is a number of agents, but values below 1 are shares; expected numbers of agents throughout`,
     );
 }

@@ -27,3 +27,11 @@ it('takes the direction that the metric declares, unless it is given', async () 
 it.each(['world.seconds', 'world.sent/world.alive'])('calls nothing better by %s', async (measure) => {
   expect(await compare({ ...options, measure })).not.toHaveProperty('better');
 });
+
+it.each([0, 0.25])('refuses a range from %d to 1, whose end would be one agent', async (from) => {
+  const scenario = { ...options.scenario, faults: [{ id: 'crash', law: 'once' }] };
+  const within = { 'faults.0.many': [from, 1] } as const;
+  await expect(compare({ ...options, scenario, within, measure: 'world.sent' })).rejects.toThrow(
+    'expected numbers of agents throughout',
+  );
+});
