@@ -2,13 +2,12 @@ import { existsSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { anchorOf, manualPages, splitSections } from '../../../src/app/help/store/manual.ts';
-import { mergedPages, resolveLocation } from '../../../src/app/help/store/moved.ts';
+import { resolveLocation } from '../../../src/app/help/store/moved.ts';
 import { filesUnder, read, root } from '../../helpers/source.ts';
 
 const pathOf = (page: string) => `public/docs/${page}.md`;
 const anchorsOf = (path: string) => splitSections(read(path)).map(({ heading }) => anchorOf(heading));
-const formerPages = Object.keys(mergedPages).map(pathOf);
-const pages = filesUnder('public/docs', /\.md$/).filter((path) => !formerPages.includes(path));
+const pages = filesUnder('public/docs', /\.md$/);
 const { scripts } = JSON.parse(read('package.json'));
 const exists = (path: string) => existsSync(join(root, path));
 
@@ -50,7 +49,7 @@ describe.each(['README.md', ...pages])('%s', (path) => {
     const broken = find(/\]\(((?!http|\.\.\/#)[^)]+)\)/g).filter((link) => {
       const [file, anchor] = link.split('#');
       const target = file ? posix.join(posix.dirname(path), file) : path;
-      if (!exists(target) || formerPages.includes(target)) return true;
+      if (!exists(target)) return true;
       return anchor && !anchorsOf(target).includes(anchor);
     });
     expect(broken).toEqual([]);
@@ -71,8 +70,8 @@ describe('the manuals of releases 0.4 to 0.6 and 0.11', () => {
   it.each([
     ['overview', 'introduction', 'overview'],
     ['evaluations', 'attempts', 'your-own-evaluation'],
-  ])('leads from the page %s to its section, in Help and by URL', (former, page, anchor) => {
+    ['clusters', 'cli', 'clusters'],
+  ])('leads from the page %s to its section', (former, page, anchor) => {
     expect(resolveLocation({ page: former })).toEqual({ page, anchor });
-    expect(read(pathOf(former))).toContain(`(${page}.md#${anchor})`);
   });
 });

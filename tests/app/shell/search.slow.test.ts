@@ -7,7 +7,7 @@ import { read } from '../../helpers/source.ts';
 const items = [
   ...builtInItems(describeCatalog()),
   ...catalogItems(describeCatalog()),
-  ...manualItems({ id: 'clusters', title: 'Clusters' }, read('public/docs/clusters.md')),
+  ...manualItems({ id: 'cli', title: 'Studies and CLI' }, read('public/docs/cli.md')),
 ];
 const search = createSearch(items);
 const topThree = (query: string) => search(query).slice(0, 3);
@@ -100,7 +100,7 @@ it.each([
   ['microservises', 'microservices'],
   ['keyboard', 'shortcuts'],
   ['legend', 'legend'],
-  ['Slurm', 'clusters'],
+  ['Slurm', 'cli'],
   ['chicken', 'matrix-game'],
   ['coding agent', 'coding-agents'],
   ['GPU', 'rate-limit'],

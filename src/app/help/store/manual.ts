@@ -23,7 +23,6 @@ export const manualPages = [
   { id: 'file-formats', title: 'File formats' },
   { id: 'links', title: 'Links and saved files' },
   { id: 'upgrading', title: 'Upgrading' },
-  { id: 'clusters', title: 'Clusters' },
   { id: 'hosting', title: 'Hosting' },
   { id: 'benchmarks', title: 'Benchmarks' },
   { id: 'architecture', title: 'Architecture' },

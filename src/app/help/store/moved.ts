@@ -1,9 +1,10 @@
 import type { HelpLocation } from '../../common/store/dialogs.ts';
 
-/** Pages that became a section of another, with their headings. A one-line file keeps each old URL. */
-export const mergedPages: Readonly<Record<string, HelpLocation>> = {
+/** Pages that became a section of another, with their headings. */
+const mergedPages: Readonly<Record<string, HelpLocation>> = {
   overview: { page: 'introduction', anchor: 'overview' },
   evaluations: { page: 'attempts', anchor: 'your-own-evaluation' },
+  clusters: { page: 'cli', anchor: 'clusters' },
 };
 
 /** Headings of an earlier release, and where their subject is now. */
@@ -37,6 +38,8 @@ const movedSections: Readonly<Record<string, string>> = {
   'benchmarks#workflows': 'benchmarks#the-simulator',
   'benchmarks#users-programs': 'benchmarks#the-simulator',
   'benchmarks#recorded-attempts': 'benchmarks#lessons-traces-and-tables',
+  'clusters#running-studies-on-a-cluster': 'cli#clusters',
+  'clusters#testing-the-recipes': 'contributing#tests',
   'getting-started#1-watch-a-system': 'getting-started#1-watch-the-group-learn',
   'getting-started#2-change-it-and-compare': 'playground#compare-runs',
   'getting-started#3-edit-the-network': 'playground#edit-the-network',
@@ -88,10 +91,11 @@ const movedSections: Readonly<Record<string, string>> = {
 
 /** Where a location of any release is in today's manual. */
 export function resolveLocation(location: HelpLocation): HelpLocation {
-  const merged = mergedPages[location.page];
-  if (merged) return { page: merged.page, anchor: location.anchor ?? merged.anchor };
   const moved = movedSections[`${location.page}#${location.anchor}`];
-  if (!moved) return location;
-  const [page, anchor] = moved.split('#');
-  return { page, anchor };
+  if (moved) {
+    const [page, anchor] = moved.split('#');
+    return { page, anchor };
+  }
+  const merged = mergedPages[location.page];
+  return merged ? { page: merged.page, anchor: location.anchor ?? merged.anchor } : location;
 }
