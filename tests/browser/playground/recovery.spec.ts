@@ -22,3 +22,20 @@ test('a failed worker is reported, and Reset runs the same scenario again', asyn
   await expect(playground.field('Fanout')).toHaveValue('3');
   await expect.poll(() => playground.lastValue('Coverage')).toBe(100);
 });
+
+test('a worker that ends without an error leaves Save working, and Reset recovers', async ({
+  playground,
+  page,
+}) => {
+  await playground.openExample('scale-free-gossip');
+  await playground.type('Fanout', '3');
+  await Promise.all(page.workers().map((worker) => worker.evaluate('setTimeout(() => self.close())')));
+  await playground.button('Play').click();
+  await expect(page.getByText('it ended unexpectedly').first()).toBeVisible();
+  expect(await playground.download('Save')).toContain('fanout');
+
+  await playground.click('Reset');
+  await playground.seek(1);
+  await expect(playground.field('Fanout')).toHaveValue('3');
+  await expect.poll(() => playground.lastValue('Coverage')).toBe(100);
+});
