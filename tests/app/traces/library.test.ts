@@ -2,10 +2,11 @@ import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { gzipSync } from 'node:zlib';
 import { type ExampleId, exampleFile } from '../../../src/traces/examples.ts';
 import { TraceService } from '../../../src/worker/traces/service.ts';
-import { settle, stubBrowser } from '../fakeBrowser.ts';
+import { settle, stubBrowser, writeInOtherTab } from '../fakeBrowser.ts';
 
 let service = new TraceService();
 stubBrowser({ traces: () => (service = new TraceService()) });
+localStorage.setItem('murmuration.prices', '{"state":{"byModel":{"former":{"input":7}}},"version":0}');
 const { library, ...traces } = await import('../../../src/app/traces/store/library.ts');
 const { foldersOf, joinFolders, openOrJoin, openText, removeFolder } = await import(
   '../../../src/app/traces/store/folders.ts'
@@ -75,14 +76,12 @@ describe('an import', () => {
     });
   });
 
-  it('closes the oldest of seven, and reuses an open example', async () => {
+  it('stays open however many follow, and reuses an open example', async () => {
     await traces.openExamples(['single']);
     await traces.openExamples(['single']);
     expect(sourceNames()).toEqual(['single']);
-    const [oldest] = state().sources;
-    for (const name of 'abcdef') await traces.openFiles([traceFile(name)]);
-    expect(sourceNames().join('')).toBe('fedcba');
-    expect(oldest.connection.isClosed).toBe(true);
+    for (const name of 'abcdefg') await traces.openFiles([traceFile(name)]);
+    expect(sourceNames().join('')).toBe('gfedcbasingle');
   });
 
   it('is the only one to be rebuilt when its agents are named differently', async () => {
@@ -194,4 +193,22 @@ it('a price takes a dollar sign and a decimal comma, and an empty one is removed
   setPrice('m', { input: 1.5, output: 4 }, 'input', ' ');
   expect(priceStore.getState().byModel.m).toEqual({ output: 4 });
   expect(() => setPrice('m', {}, 'input', 'free')).toThrow('Price: "free"');
+});
+
+it('the prices of another tab and of release 0.14 stay when one is set', () => {
+  writeInOtherTab('murmuration.price.theirs', { input: 2 });
+  setPrice('ours', {}, 'input', '3');
+  expect(priceStore.getState().byModel).toMatchObject({
+    former: { input: 7 },
+    theirs: { input: 2 },
+    ours: { input: 3 },
+  });
+});
+
+it('the page asks before a reload only while a trace of the user’s is open', async () => {
+  const asks = (): boolean => !window.dispatchEvent(new Event('beforeunload', { cancelable: true }));
+  await traces.openSample();
+  expect(asks()).toBe(false);
+  await traces.openFiles([traceFile('mine')]);
+  expect(asks()).toBe(true);
 });

@@ -5,12 +5,10 @@ import { errorText } from '../../../engine/contract/values.ts';
 import type { ExampleId } from '../../../traces/examples.ts';
 import type { Replay } from '../../../traces/replay/replay.ts';
 import type { LiveStatus, TraceListing } from '../../../worker/traces/service.ts';
+import { askBeforeUnload } from '../../common/store/work/collection.ts';
 import { RecordedRun } from '../../session/recordedRun.ts';
 import { connectTraceWorker, type TraceConnection } from './connection.ts';
 import { currentEntry, recordInHistory } from './history.ts';
-
-/** Each import has a worker. Beyond this many, the oldest that is not shown is closed. */
-const MAX_SOURCES = 6;
 
 /** One import, such as a file or a folder, with the list of its traces and the worker that holds them. */
 export interface TraceSource extends TraceListing {
@@ -55,6 +53,10 @@ export const library = createStore<Library>(() => ({
   following: false,
   isUnused: true,
 }));
+
+askBeforeUnload(() =>
+  library.getState().sources.some(({ origin, rows }) => !isExample(origin) && rows.length > 0),
+);
 
 /** Cancels the import that is in progress. */
 let currentImport = new AbortController();
@@ -102,16 +104,6 @@ export async function fetchTrace(source: TraceSource, id: string): Promise<Shown
   return { source, id, replay, run: new RecordedRun(replay.recording) };
 }
 
-function addSources(added: readonly TraceSource[]): void {
-  const { sources: previous, shown } = library.getState();
-  const sources = [...new Set([...added, ...previous])];
-  const unused = sources
-    .slice(MAX_SOURCES)
-    .filter((source) => source.origin !== 'live' && !shown.some((trace) => trace.source === source));
-  for (const { connection } of unused) connection.close();
-  library.setState({ sources: sources.filter((source) => !unused.includes(source)) });
-}
-
 /** Performs an import. It starts workers through `connect`, so that cancelling ends them, and returns what to show. */
 type Loader = (connect: () => TraceConnection) => Promise<{ sources: TraceSource[]; traces: ShownTrace[] }>;
 
@@ -138,7 +130,7 @@ async function load(label: string, loader: Loader): Promise<void> {
     signal.throwIfAborted();
     // The import has succeeded, so a later abort must not close its workers.
     currentImport = new AbortController();
-    addSources(sources);
+    library.setState((state) => ({ sources: [...new Set([...sources, ...state.sources])] }));
     // Read before `showLoaded` resets it. The sample stays if the user's file is to be compared with it.
     const isComparing = library.getState().choosing === 'compare';
     showLoaded(traces);

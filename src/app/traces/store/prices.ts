@@ -1,5 +1,7 @@
-import { persist } from 'zustand/middleware';
 import { createStore } from 'zustand/vanilla';
+import { isObject } from '../../../engine/contract/values.ts';
+import { showNotice } from '../../common/store/notices.ts';
+import { storedRecords } from '../../common/store/storedRecords.ts';
 import { parseTypedNumber } from '../../common/store/typedNumber.ts';
 import type { Price, Pricing } from '../../../traces/analysis/cost.ts';
 import { listPrice } from '../../../traces/analysis/priceTable.ts';
@@ -9,10 +11,21 @@ export interface Prices {
   byModel: Record<string, Partial<Price>>;
 }
 
+/** One record for each model, so that two tabs do not overwrite each other's prices. */
+const records = storedRecords<Partial<Price>>('murmuration.price.', () => true);
+/** Releases up to 0.14 kept all prices in one record. */
+const former = storedRecords<{ state: Prices }>('murmuration.prices', ({ state }) => isObject(state));
+
+const readPrices = (): Prices => ({
+  byModel: {
+    ...former.store.getState().get('')?.state.byModel,
+    ...Object.fromEntries(records.store.getState()),
+  },
+});
+
 /** The prices that the user has entered, kept in this browser. */
-export const priceStore = createStore<Prices>()(
-  persist(() => ({ byModel: {} }), { name: 'murmuration.prices' }),
-);
+export const priceStore = createStore(readPrices);
+records.store.subscribe(() => priceStore.setState(readPrices()));
 
 /** Prices entered for the requested model also apply to the version that answered. */
 export const toPricing = ({ byModel }: Prices): Pricing => ({
@@ -28,7 +41,9 @@ export function setPrice(model: string, current: Partial<Price>, key: keyof Pric
   if (price === null && text.trim() !== '')
     throw new RangeError(`Price: "${text}"; expected a number of at least 0.`);
   const { [key]: _previous, ...others } = current;
-  priceStore.setState(({ byModel }) => ({
-    byModel: { ...byModel, [model]: price === null ? others : { ...others, [key]: price } },
-  }));
+  if (!records.write(model, price === null ? others : { ...others, [key]: price }))
+    showNotice({
+      id: 'unsaved-price',
+      text: 'This browser cannot save prices, so they last until the page closes.',
+    });
 }
