@@ -6,14 +6,10 @@ import { programScenario } from '../../src/programs/starters.ts';
 import { findings } from './axe.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './lessons/fixture.ts';
+import { appendLine } from './work/kinds.ts';
 
 const editorIn = (page: Page) => page.getByRole('textbox', { name: 'Program' });
 const statusIn = (page: Page) => page.getByRole('status', { name: 'Program status' });
-
-async function appendLine(page: Page, text: string): Promise<void> {
-  await editorIn(page).press('Control+End');
-  await page.keyboard.insertText(`\n${text}`);
-}
 
 test('a program runs from a link and from an exported file, and an endless loop keeps the draft', async ({
   app,

@@ -3,9 +3,9 @@ import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { type EmbedOptions, formatEmbedQuery, isRestricted } from '../common/store/embed.ts';
 import { siteUrl } from '../common/siteUrl.ts';
-import { fileNameOf, iframeSnippet } from './store/links.ts';
+import { iframeSnippet } from './store/links.ts';
 import { buildStandaloneHtml } from './store/standalone.ts';
-import { downloadFile } from '../common/download.ts';
+import { downloadFile, fileNameOf } from '../common/download.ts';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
 
 /** Read-only text with a Copy button. */

@@ -5,7 +5,7 @@ import { YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import type { HeaderSlots } from '../common/HeaderActions.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
-import { openHelp, openSearch } from '../common/store/dialogs.ts';
+import { openHelp, openSearch, openYourWork } from '../common/store/dialogs.ts';
 import { lastPlaygroundHash, placesStore, type SectionId } from '../common/store/route.ts';
 import type { SlotRefs } from '../common/useSlots.ts';
 import { sections } from './sections.ts';
@@ -62,6 +62,12 @@ export function Header({
         <div className="menu-section">{links('menu-item menu-row')}</div>
       </div>
       <div className="menu-section">
+        <MenuItem
+          label="Your work"
+          help="Everything that you have made in this browser"
+          keywords="my, saved, recent, drafts, deleted, restore"
+          onSelect={openYourWork}
+        />
         <MenuItem label="Help" keywords="manual, introduction" onSelect={openHelp} />
       </div>
       {/* A section's rows join as its code arrives, so they come last and move no other row. */}

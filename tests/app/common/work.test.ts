@@ -27,7 +27,7 @@ async function load() {
     ...items,
     work: programWork,
     sourceOf: (id: string) => programWork.store.getState().get(id)?.source,
-    rows: () => [...items.itemStore.getState().values()].map((item) => programWork.describe(item)),
+    rows: () => programWork.list(),
     notices: () => noticeStore.getState().notices,
   };
 }
@@ -80,10 +80,8 @@ it('undoes a deletion, and keeps a deleted item when its id is used again', asyn
   expect(sourceOf('a')).toBe('first');
   work.remove('a');
   work.save('a', draft('second'));
-  expect(rows().map(({ item }) => item)).toMatchObject([
-    { id: 'a', body: { source: 'second' } },
-    { deletedAt: expect.any(Number), body: { source: 'first' } },
-  ]);
+  const deleted = rows().filter(({ item }) => item.deletedAt);
+  expect([sourceOf('a'), deleted]).toMatchObject(['second', [{ item: { body: { source: 'first' } } }]]);
 });
 
 it.each([
@@ -94,10 +92,10 @@ it.each([
 ])('lists an item that is $damage as damaged, and never overwrites it', async ({ key, text }) => {
   localStorage.setItem(key, text);
   (await load()).work.save('a', draft('new'));
-  const { work, rows, sourceOf } = await load();
+  const { rows, sourceOf } = await load();
   const damaged = rows().filter(({ isDamaged }) => isDamaged);
   expect([sourceOf('a'), damaged.length]).toEqual(['new', 1]);
-  await work.download(damaged[0].item);
+  await damaged[0].download();
   expect(downloadFile.mock.calls[0][2]).toContain('"source":"mine');
 });
 

@@ -2,23 +2,11 @@ import { readFileSync } from 'node:fs';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
+import { largeEdgeList } from '../work/kinds.ts';
 import { expect, test } from './fixture.ts';
 
 const corpus = (name: string): string =>
   readFileSync(new URL(`../../document/links/corpus/${name}`, import.meta.url), 'utf8');
-
-/** A ring of 150 agents whose long names do not compress into a link. */
-function largeEdgeList(): string {
-  const name = (agent: number): string =>
-    [1, 2, 3, 4, 5, 6, 7]
-      .map((part) =>
-        Math.sin((agent % 150) * 7 + part)
-          .toString(36)
-          .slice(3),
-      )
-      .join('');
-  return Array.from({ length: 150 }, (_, agent) => `${name(agent)},${name(agent + 1)}`).join('\n');
-}
 
 test('a dropped edge list is reported, drawn and runs gossip live', async ({ playground }) => {
   await playground.open();
@@ -91,17 +79,17 @@ test('work too large for a link survives a reload, and a failed write offers a d
   page,
 }) => {
   await playground.openExample('raft');
-  await playground.dropFile('ring.csv', largeEdgeList());
+  await playground.dropFile('ring.csv', largeEdgeList(150));
   await expect(page).toHaveURL(/stored=/);
   await page.reload();
   await expect(playground.view.getByRole('img', { name: /150 agents and 150 links/ })).toBeVisible();
   await page.evaluate(() => {
-    IDBObjectStore.prototype.put = () => {
+    Storage.prototype.setItem = IDBObjectStore.prototype.put = () => {
       throw new DOMException('The disk is full', 'QuotaExceededError');
     };
   });
   await playground.type('Fanout', '2');
-  await expect(page.getByText(/could not store it.*The disk is full/)).toBeVisible();
+  await expect(page.getByText('cannot save your work')).toBeVisible();
   expect(JSON.parse(await playground.download('Download')).scenario.protocol.fanout).toBe(2);
 });
 

@@ -1,6 +1,7 @@
 import { expect, it } from 'vitest';
 import { formatEmbedQuery, parseEmbedQuery } from '../../../src/app/common/store/embed.ts';
-import { fileNameOf, iframeSnippet, linkWarnings } from '../../../src/app/share/store/links.ts';
+import { fileNameOf } from '../../../src/app/common/download.ts';
+import { iframeSnippet, linkWarnings } from '../../../src/app/share/store/links.ts';
 
 it.each([
   { actions: true },

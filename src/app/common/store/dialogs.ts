@@ -19,6 +19,7 @@ export interface AttemptsRequest {
 /** The dialog that is open over every section. */
 export type ShellDialog =
   | { name: 'search' }
+  | { name: 'work' }
   | { name: 'help'; location: HelpLocation }
   /** `opening` counts the requests, so that a file that is dropped on the open dialog starts it afresh. */
   | { name: 'attempts'; request: AttemptsRequest; opening: number }
@@ -27,6 +28,8 @@ export type ShellDialog =
 export const dialogStore = createStore<{ dialog: ShellDialog }>(() => ({ dialog: null }));
 
 export const openSearch = (): void => dialogStore.setState({ dialog: { name: 'search' } });
+
+export const openYourWork = (): void => dialogStore.setState({ dialog: { name: 'work' } });
 
 export const openHelp = (location: HelpLocation = { page: 'introduction' }): void =>
   dialogStore.setState({ dialog: { name: 'help', location } });

@@ -35,7 +35,7 @@ const HISTORY_LIMIT = { windowMs: 30_000, burst: 40, intervalMs: 750 };
 /** When the latest updates were made, up to a burst of them, oldest first. */
 let updateTimes: number[] = [];
 /** What `replaceHash` has yet to write. */
-let pending: { target: string; addsEntry: boolean } | null = null;
+let pending: { target: string; addsEntry: boolean; workId?: string } | null = null;
 let pendingTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Every update of the browser's history goes through here. Returns false if the browser refuses it. */
@@ -53,15 +53,19 @@ export function updateHistory(method: 'pushState' | 'replaceState', state: unkno
 const isBurstSpent = (): boolean =>
   updateTimes.length === HISTORY_LIMIT.burst && Date.now() < updateTimes[0] + HISTORY_LIMIT.windowMs;
 
+/** The id of the item in Your work that the present history entry shows, if any. */
+export const workOfEntry = (): string | undefined => history.state?.workId;
+
 function writePending(): void {
   // A link that has been followed but not yet read goes first.
   if (!pending || location.hash !== knownHash) return;
-  const { target, addsEntry } = pending;
+  const { target, addsEntry, workId } = pending;
+  const isSameAddress = target === location.hash;
   const isWritten =
-    target === location.hash ||
-    (addsEntry
-      ? updateHistory('pushState', null, target)
-      : updateHistory('replaceState', history.state, target));
+    (isSameAddress && workId === workOfEntry()) ||
+    (addsEntry && !isSameAddress
+      ? updateHistory('pushState', { workId }, target)
+      : updateHistory('replaceState', { ...history.state, workId }, target));
   if (!isWritten) return writePendingLater();
   pending = null;
   knownHash = location.hash;
@@ -102,28 +106,7 @@ function readLocation(): void {
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
 }
 
-const YOUR_SYSTEM_KEY = 'murmuration-your-system';
-
-/** The tab keeps the visitor's steps through a reload in another section, whose address does not hold them. */
-function keepYourSystem(): void {
-  try {
-    placesStore.setState({ yourSystem: sessionStorage.getItem(YOUR_SYSTEM_KEY) ?? YOUR_SYSTEM_LINK });
-  } catch {
-    // Storage is blocked, and Back still leads to the steps.
-    return;
-  }
-  placesStore.subscribe(({ yourSystem }, previous) => {
-    try {
-      if (yourSystem !== previous.yourSystem) sessionStorage.setItem(YOUR_SYSTEM_KEY, yourSystem);
-    } catch {
-      // Storage is full. An outdated copy would mislead.
-      sessionStorage.removeItem(YOUR_SYSTEM_KEY);
-    }
-  });
-}
-
 export function startRouting(): void {
-  keepYourSystem();
   addEventListener('hashchange', readLocation);
   readLocation();
 }
@@ -137,14 +120,14 @@ export function navigate(hash: string): void {
 }
 
 /** Writes a section's state to the address bar without navigating. With `addsEntry`, Back returns to the old state. */
-export function replaceHash(hash: string, addsEntry = false): void {
+export function replaceHash(hash: string, addsEntry = false, workId?: string): void {
   const fragment = withoutHashSign(hash);
   rememberPlayground(fragment);
   // A debounced write can arrive after the user has left the section, or has followed a link not yet read.
   if (sectionOf(fragment) !== sectionOf(location.hash) || location.hash !== knownHash) return;
   // The entry that is being left gets its last state.
   if (addsEntry) writePending();
-  pending = { target: `#${fragment}`, addsEntry: addsEntry || pending?.addsEntry === true };
+  pending = { target: `#${fragment}`, addsEntry: addsEntry || pending?.addsEntry === true, workId };
   if (!addsEntry && isBurstSpent()) writePendingLater();
   else writePending();
 }

@@ -133,13 +133,15 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
   const error = runError ?? checkError;
   const intendedFamily = findIntendedFamily(error);
   const status = describeStatus(editor, { family, source }, running);
-  const isRequested = useCode('isRequested');
+  const [isRequested, draftId] = [useCode('isRequested'), useCode('draftId')];
   if (programs.length === 0 && !findStarterId(scenario) && !isRequested)
     return <NoCode editable={editable} />;
   return (
     <div className="code">
       {toolbarTarget && createPortal(<Toolbar editable={editable} />, toolbarTarget)}
+      {/* Each draft has its own Undo, which must not bring another's text into it. */}
       <SourceEditor
+        key={draftId}
         family={family}
         source={source}
         error={error}

@@ -3,21 +3,20 @@ import { Fragment, type ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { programFamilies } from '../../../engine/contract/program.ts';
 import { blankStarter, starters } from '../../../programs/starters.ts';
-import { type Draft, draftStore, recentDrafts } from './store/drafts.ts';
+import { itemStore } from '../../common/store/work/items.ts';
+import { draftStore, EXERCISE_PREFIX, programWork } from './store/drafts.ts';
 import { Menu } from '../../common/Menu.tsx';
 import { useCodeEditor } from './useCodeEditor.ts';
 
 const groupLabels = { protocol: 'Protocols', learner: 'Learners', architecture: 'Teams' };
 
-function describeDraft({ source, savedAt }: Draft): string {
-  // Finds the program's declared name, as in `name: 'Gossip'`.
-  const name = /\bname: ?['"]([^'"]{1,40})/.exec(source)?.[1] ?? 'Program';
-  return `${name}, ${new Date(savedAt).toLocaleString([], { dateStyle: 'medium', timeStyle: 'short' })}`;
-}
-
 function Choices(): ReactNode {
   const editor = useCodeEditor();
-  const drafts = recentDrafts(useStore(draftStore));
+  const bodies = useStore(draftStore);
+  const drafts = programWork.list(useStore(itemStore)).flatMap(({ item: { id }, title }) => {
+    const draft = bodies.get(id);
+    return draft && !id.startsWith(EXERCISE_PREFIX) ? [{ id, title, draft }] : [];
+  });
   return (
     <div className="code-menu">
       {programFamilies.map((family) => (
@@ -42,9 +41,9 @@ function Choices(): ReactNode {
         Six exercises…
       </a>
       {drafts.length > 0 && <b>Your drafts</b>}
-      {drafts.map(([id, draft]) => (
+      {drafts.map(({ id, title, draft }) => (
         <button key={id} type="button" className="menu-item" onClick={() => editor.openDraft(id, draft)}>
-          {describeDraft(draft)}
+          {title}
         </button>
       ))}
     </div>

@@ -1,17 +1,18 @@
 /** The Playground's Save and Open commands. */
 import { encodeFile } from '../../../document/links/savedFile.ts';
+import { headingOf } from '../../../document/presentation.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { showError } from '../../common/store/errors.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { editors } from '../store/codeEditors.ts';
 import { chooseFile } from '../../common/chooseFile.ts';
-import { downloadFile } from '../../common/download.ts';
+import { downloadFile, fileNameOf } from '../../common/download.ts';
 
-function downloadDocument({ state }: PlaygroundController): void {
+function downloadDocument({ state: { catalog, document } }: PlaygroundController): void {
   downloadFile(
-    `${state.document.example ?? 'scenario'}.json`,
+    fileNameOf(headingOf(catalog, document).title, 'json'),
     'application/json',
-    encodeFile(state.document),
+    encodeFile(document),
   );
 }
 

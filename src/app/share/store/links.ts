@@ -52,14 +52,3 @@ export const escapeHtml = (text: string): string =>
 
 export const iframeSnippet = (url: string, title: string): string =>
   `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" width="100%" height="640" allow="fullscreen; clipboard-write" loading="lazy"></iframe>`;
-
-const MAX_FILE_NAME_LENGTH = 80;
-
-/** "why-teams-fail.html" for the title "Why teams fail?". */
-export function fileNameOf(title: string, extension: string): string {
-  const words = title
-    .slice(0, MAX_FILE_NAME_LENGTH)
-    .toLowerCase()
-    .match(/[\p{L}\p{N}]+/gu);
-  return `${words?.join('-') ?? 'murmuration'}.${extension}`;
-}

@@ -5,6 +5,7 @@ import { downloadFile, fileNameOf } from '../../download.ts';
 import { showError } from '../errors.ts';
 import { dismissNotice, showNotice } from '../notices.ts';
 import {
+  eraseItem,
   findItem,
   hasUnstoredWork,
   itemStore,
@@ -25,7 +26,7 @@ interface WorkRules<T> {
   summarize(body: T, id: string): WorkSummary;
   /** The fragment that opens an item, if it can be opened. */
   linkOf(id: string, body: T | undefined): string | undefined;
-  /** The file that Download saves. `extension` starts with its dot. */
+  /** The file that Download saves. */
   toFile(body: T, id: string): { extension: string; text: string };
 }
 
@@ -34,20 +35,21 @@ export interface WorkRow extends WorkSummary {
   item: WorkItem;
   link?: string;
   isDamaged: boolean;
+  download(): Promise<void>;
 }
 
 export interface WorkCollection<T> {
   /** The bodies by id, without the deleted and the damaged ones. It follows other tabs. */
   store: StoreApi<ReadonlyMap<string, T>>;
   /** Creates or changes an item. A deleted or damaged one with this id is kept, under another id. */
-  save(id: string, body: T): void;
+  save(id: string, body: T, summary?: WorkSummary): void;
   /** Moves an item to the deleted ones, and offers Undo. */
   remove(id: string): void;
-  describe(item: WorkItem): WorkRow;
-  download(item: WorkItem): Promise<void>;
+  /** Every item of this kind, newest first. Equal titles are numbered. */
+  list(items?: ReadonlyMap<string, WorkItem>): WorkRow[];
 }
 
-const collections = new Map<WorkKind, Pick<WorkCollection<unknown>, 'download'>>();
+const collections: Pick<WorkCollection<unknown>, 'list'>[] = [];
 
 export const restoreItem = (item: WorkItem): void => void writeItem({ ...item, deletedAt: undefined });
 
@@ -57,8 +59,15 @@ export function deleteItem(item: WorkItem): void {
   void writeItem({ ...item, body, unreadable: undefined, deletedAt: Date.now() });
 }
 
-/** Asks the browser not to clear this site's storage when the disk runs low. Firefox asks the user. */
+/** Erases deleted items for good, and uses their space for whatever could not be saved. */
+export function emptyDeleted(items: readonly WorkItem[]): void {
+  for (const item of items) eraseItem(item).catch(showError);
+  for (const item of unsavedStore.getState().values()) void writeItem(item);
+}
+
 let hasAskedToPersist = false;
+
+/** Asks the browser not to clear this site's storage when the disk runs low. Firefox asks the user. */
 function askToPersist(): void {
   // A page that is served without HTTPS has no `navigator.storage`.
   if (!hasAskedToPersist) navigator.storage?.persist().catch(() => false);
@@ -86,20 +95,43 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     const body = isBody(item.body) ? item.body : undefined;
     const isStoredApart = kind === 'scenario' && item.body === undefined && item.bodyKey !== undefined;
     const isDamaged = body === undefined && !isStoredApart;
-    const { title, tag } = body === undefined ? item : rules.summarize(body, item.id);
+    // A record of an earlier release has no title of its own.
+    const { title, detail, tag } = item.title || !body ? item : rules.summarize(body, item.id);
     const link = isDamaged ? undefined : rules.linkOf(item.id, body);
-    return { item, title: item.name || title || 'Untitled', tag, link, isDamaged };
+    const row: WorkRow = {
+      item,
+      title: item.name || title || 'Untitled',
+      detail,
+      tag,
+      link,
+      isDamaged,
+      download: () => download(row),
+    };
+    return row;
   }
 
-  function save(id: string, body: T): void {
+  function list(items = itemStore.getState()): WorkRow[] {
+    const own = [...items.values()].filter((item) => item.kind === kind);
+    const rows = own.sort((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0)).map(describe);
+    const counts = new Map<string, number>();
+    for (const row of rows) {
+      const key = JSON.stringify([row.title, row.detail, row.tag]);
+      const count = (counts.get(key) ?? 0) + 1;
+      counts.set(key, count);
+      if (count > 1) row.title += ` (${count})`;
+    }
+    return rows.sort((a, b) => b.item.updatedAt - a.item.updatedAt);
+  }
+
+  function save(id: string, body: T, { title, detail, tag } = rules.summarize(body, id)): void {
     let earlier = findItem(kind, id);
     if (earlier && (earlier.deletedAt || describe(earlier).isDamaged)) {
       void writeItem({ ...earlier, id: newWorkId() });
       earlier = undefined;
     }
-    const { title, tag } = rules.summarize(body, id);
-    const revision = (earlier?.revision ?? 0) + 1;
-    void writeItem({ ...earlier, kind, id, title, tag, body, revision, updatedAt: Date.now() });
+    const updatedAt = Date.now();
+    const item = earlier ?? { kind, id, createdAt: updatedAt, revision: 0 };
+    void writeItem({ ...item, title, detail, tag, body, updatedAt, revision: item.revision + 1 });
     if (tag !== 'minor') askToPersist();
   }
 
@@ -115,23 +147,22 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     showNotice({ id: `deleted-${id}`, text, action: { label: 'Undo', run: undo } });
   }
 
-  async function download(item: WorkItem): Promise<void> {
+  async function download({ item, title }: WorkRow): Promise<void> {
     const body = item.unreadable ?? (await readBody(item));
-    const { title } = describe(item);
     if (body === undefined) throw new Error(`This browser no longer has the content of “${title}”.`);
     const { extension, text } = isBody(body)
       ? rules.toFile(body, item.id)
-      : { extension: '.damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
-    downloadFile(fileNameOf(title) + extension, 'application/octet-stream', text);
+      : { extension: 'damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
+    downloadFile(fileNameOf(title, extension), 'application/octet-stream', text);
   }
 
-  collections.set(kind, { download });
-  return { store, save, remove, describe, download };
+  collections.push({ list });
+  return { store, save, remove, list };
 }
 
 function downloadUnsaved(): void {
-  for (const item of unsavedStore.getState().values())
-    collections.get(item.kind)?.download(item).catch(showError);
+  for (const { list } of collections)
+    for (const row of list(unsavedStore.getState())) row.download().catch(showError);
 }
 
 unsavedStore.subscribe((unsaved, previous) => {

@@ -17,6 +17,8 @@ export type WorkKind = (typeof kinds)[number];
 /** What Your work shows of an item without reading its body. */
 export interface WorkSummary {
   title: string;
+  /** Tells apart items with the same title, such as by the name of an imported file. */
+  detail?: string;
   /** `minor` work, such as an example with moved sliders, is folded away in the list. `system` marks Your system. */
   tag?: 'minor' | 'system';
 }
@@ -28,6 +30,7 @@ export interface WorkItem extends WorkSummary {
   name?: string;
   /** Milliseconds since 1970, or 0 if unknown. */
   updatedAt: number;
+  createdAt?: number;
   deletedAt?: number;
   /** Counts the changes of the body. */
   revision: number;

@@ -12,6 +12,8 @@ export interface ExerciseContext {
 }
 
 export interface CodeState extends Program {
+  /** The id under which edits of the text are saved. */
+  draftId: string;
   exercise: ExerciseContext | null;
   /** The user has opened this text, so it is shown even beside a system that has no code. */
   isRequested: boolean;

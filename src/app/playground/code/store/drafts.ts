@@ -1,6 +1,7 @@
 /** What the user has typed, saved on every keystroke and therefore before it runs. */
 import { isProgramFamily, type Program } from '../../../../engine/contract/program.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
+import { newWorkId } from '../../../common/store/work/items.ts';
 
 export interface Draft extends Program {
   /** The source from which the edits started, or which was last run. */
@@ -23,13 +24,13 @@ export const programWork = openCollection<Draft>('program', {
     Number.isFinite(savedAt),
   summarize: ({ source }) => ({ title: nameOf(source) }),
   linkOf: (id) => `playground?draft=${encodeURIComponent(id)}`,
-  toFile: ({ source }) => ({ extension: '.js', text: source }),
+  toFile: ({ source }) => ({ extension: 'js', text: source }),
 });
 
 export const draftStore = programWork.store;
 
 /** The Playground's drafts with their ids, newest first. */
-export const recentDrafts = (drafts: ReadonlyMap<string, Draft>): [string, Draft][] =>
+const recentDrafts = (drafts: ReadonlyMap<string, Draft>): [string, Draft][] =>
   [...drafts].filter(([id]) => !id.startsWith(EXERCISE_PREFIX)).sort(([, a], [, b]) => b.savedAt - a.savedAt);
 
 /** The draft that this tab last had in its editor. Session storage belongs to one tab and survives a reload. */
@@ -57,6 +58,19 @@ export function findDraft(base: string): [string, Draft] | undefined {
   const own = recallDraft();
   return drafts.find(([id]) => own === `${id} ${base}`) ?? drafts.find(([, draft]) => draft.base === base);
 }
+
+const earlierPrefix = (id: string): string => `${id}~`;
+
+/** Keeps a draft that is about to be replaced as a program of its own. */
+export const keepAsEarlier = (id: string, draft: Draft): void =>
+  programWork.save(earlierPrefix(id) + newWorkId(), draft);
+
+/** The latest program that Start again or a solution has replaced in a draft. */
+export const findEarlierSource = (drafts: ReadonlyMap<string, Draft>, id: string): string | undefined =>
+  [...drafts]
+    .filter(([other]) => other.startsWith(earlierPrefix(id)))
+    .sort(([, a], [, b]) => b.savedAt - a.savedAt)
+    .at(0)?.[1].source;
 
 export const saveDraft = (id: string, draft: Omit<Draft, 'savedAt'>): void =>
   programWork.save(id, { ...draft, savedAt: Date.now() });

@@ -1,16 +1,16 @@
 import type { Program } from '../../../../engine/contract/program.ts';
-import { type Draft, draftStore, rememberDraft, saveDraft } from './drafts.ts';
+import { newWorkId } from '../../../common/store/work/items.ts';
+import { type Draft, draftStore, keepAsEarlier, rememberDraft, saveDraft } from './drafts.ts';
 
 /** The part of the Code tab's store that holds the text. */
 interface TextStore {
-  getState(): Program & { exercise: object | null };
-  setState(patch: Partial<Program> & { error: null }): void;
+  getState(): Program & { draftId: string; exercise: object | null };
+  setState(patch: Partial<Program> & { draftId?: string; error: null }): void;
 }
 
 /** Keeps the text in the code editor in step with its draft, which is the copy that is saved in the browser. */
 export class EditorText {
   private readonly store: TextStore;
-  private draftId = '';
   /** The source from which the draft's edits started, or which was last run. */
   private base = '';
   /** True while the text came from `showWithoutSaving`, and so must not overwrite the draft. */
@@ -21,19 +21,40 @@ export class EditorText {
     draftStore.subscribe((drafts, previous) => this.syncWithOtherTabs(drafts, previous));
   }
 
+  private get draftId(): string {
+    return this.store.getState().draftId;
+  }
+
   /** Fills the editor. Edits will be saved under `id`, which by default is a new one. */
-  load({ family, source, base }: Omit<Draft, 'savedAt'>, id = Date.now().toString(36)): void {
-    this.draftId = id;
+  load({ family, source, base }: Omit<Draft, 'savedAt'>, id = newWorkId()): void {
+    this.isUnsaved = false;
     this.base = base;
     if (!this.store.getState().exercise && draftStore.getState().has(id)) rememberDraft(id, base);
-    this.store.setState({ family, source, error: null });
+    this.store.setState({ family, source, draftId: id, error: null });
   }
 
   edit(source: string): void {
-    if (source === this.store.getState().source) return;
+    const shown = this.store.getState().source;
+    if (source === shown) return;
+    if (this.isUnsaved) this.keepDraftUnless([shown, source]);
+    this.write(source);
+  }
+
+  replace(source: string): void {
+    this.keepDraftUnless([source]);
+    this.write(source);
+  }
+
+  private write(source: string): void {
     this.store.setState({ source, error: null });
     this.isUnsaved = false;
     this.save();
+  }
+
+  /** Keeps the draft as an earlier program, unless its text is among those that go on. */
+  private keepDraftUnless(continued: readonly string[]): void {
+    const draft = draftStore.getState().get(this.draftId);
+    if (draft && !continued.includes(draft.source)) keepAsEarlier(this.draftId, draft);
   }
 
   showWithoutSaving(source: string): void {

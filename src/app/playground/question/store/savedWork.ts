@@ -2,7 +2,7 @@
 import { get } from 'idb-keyval';
 import { splitFragment } from '../../../../document/links/fragment.ts';
 import { recentTexts } from '../../../../document/links/longTexts.ts';
-import { withTimeout } from '../../store/storedDocuments.ts';
+import { withTimeout } from '../../../common/delay.ts';
 
 const read = <T>(key: string): Promise<T | undefined> =>
   withTimeout(Promise.resolve().then(() => get<T>(key))).catch(() => undefined);

@@ -1,0 +1,137 @@
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { omitDefaultDisplay, originalOf } from '../../../../document/links/exampleLink.ts';
+import { documentToJson } from '../../../../document/links/savedFile.ts';
+import {
+  type Catalog,
+  isSameValue,
+  modulesOf,
+  parametersOf,
+  withLiveValues,
+} from '../../../../document/parameters.ts';
+import { hasSteps, headingOf } from '../../../../document/presentation.ts';
+import { readProcess } from '../../../../engine/contract/processSteps.ts';
+import { showNotice } from '../../../common/store/notices.ts';
+import { findItem, newWorkId, type WorkSummary } from '../../../common/store/work/items.ts';
+import { scenarioWork } from '../../files/store/scenarioWork.ts';
+import type { PlaygroundController } from '../../store/controller.ts';
+import type { PlaygroundState } from '../../store/state.ts';
+
+const MAX_DETAIL_LENGTH = 120;
+
+/** What the user can make of a document, as opposed to how they look at it. */
+const substanceOf = ({ scenario, commands, pinned, view }: PlaygroundDocument): unknown[] => [
+  scenario,
+  commands,
+  pinned,
+  view.title,
+  view.about,
+  view.measured,
+  view.table,
+];
+
+function hasSameSubstance(a: PlaygroundDocument, b: PlaygroundDocument): boolean {
+  const others = substanceOf(b);
+  return substanceOf(a).every((part, index) => isSameValue(part, others[index]));
+}
+
+/** What was typed, drawn or imported, as opposed to set with a slider, a menu or a switch. */
+function listOwnContent(catalog: Catalog, { scenario, commands, view }: PlaygroundDocument): unknown[] {
+  const values = modulesOf(catalog, withLiveValues(scenario, commands))
+    .flatMap(parametersOf)
+    .filter(
+      ({ param, value }) => ['text', 'table'].includes(param.kind) && !isSameValue(value, param.default),
+    )
+    .map(({ value }) => value);
+  const drawing = commands.filter((command) => command.do === 'place');
+  return [...values, ...drawing, view.title, view.about, view.measured].filter((one) => one !== undefined);
+}
+
+function summarize({ catalog, document, opened, chosen, lastImport }: PlaygroundState): WorkSummary {
+  const { title } = headingOf(catalog, document);
+  if (hasSteps(catalog, document.scenario) && document.example === undefined) {
+    const names = readProcess(document.scenario.environment).steps.map(({ name }) => name);
+    return { title, tag: 'system', detail: names.join(', ').slice(0, MAX_DETAIL_LENGTH) };
+  }
+  const { question, subject, measured } = document.view;
+  const isShipped = originalOf(document) !== undefined || question !== undefined || (subject && chosen);
+  const shippedContent = isShipped ? listOwnContent(catalog, originalOf(document) ?? opened) : [];
+  const isMinor =
+    isShipped &&
+    listOwnContent(catalog, document).every((one) => shippedContent.some((other) => isSameValue(one, other)));
+  return { title, tag: isMinor ? 'minor' : undefined, detail: lastImport?.file.name ?? measured?.name };
+}
+
+/** The edits of one opened document, and the item that they are saved to. */
+export interface Strand {
+  /** The document as it was last saved, or else as it was opened. */
+  document: PlaygroundDocument;
+  /** Absent until the first edit. `revision` is the item's when this tab last read or wrote it. */
+  item?: { id: string; revision: number };
+  /** The document's latest address, so that a link in the header which returns to it continues the item. */
+  hash?: string;
+}
+
+/**
+ * Saves the Playground's document in Your work. Each document that is opened gets an item of its own at its first edit,
+ * so opening one never overwrites another.
+ */
+export class WorkKeeper {
+  private readonly controller: PlaygroundController;
+  /** The strand of each document that has been on screen, since Undo can bring one back. */
+  private readonly strands = new WeakMap<PlaygroundDocument, Strand>();
+  strand: Strand;
+
+  constructor(controller: PlaygroundController) {
+    this.controller = controller;
+    this.strand = { document: controller.state.document };
+    controller.store.subscribe((state, previous) => {
+      if (state.document !== previous.document || state.opened !== previous.opened)
+        this.follow(state, previous);
+    });
+  }
+
+  private follow({ document, opened, edits }: PlaygroundState, previous: PlaygroundState): void {
+    // An example that is opened again is the same object as before, unlike a file or a link.
+    const isOpenedAfresh = document === opened && edits.at(0)?.isLoading;
+    const continued = this.strands.get(document) ?? (opened === previous.opened ? this.strand : undefined);
+    const strand = isOpenedAfresh || !continued ? { document } : continued;
+    if (strand !== this.strand) this.save(previous);
+    this.continueStrand(strand);
+  }
+
+  /** Says that the document which has just been opened goes on with a strand. */
+  continueStrand(strand: Strand): void {
+    this.strand = strand;
+    this.strands.set(this.controller.state.document, strand);
+  }
+
+  /** Says that the document which has just been opened is that of an item. */
+  continueItem(id: string): void {
+    const revision = findItem('scenario', id)?.revision ?? 0;
+    this.continueStrand({ document: this.controller.state.document, item: { id, revision } });
+  }
+
+  /** Saves what has changed. With `needsItem`, an unedited document is saved too. Returns whether it has saved. */
+  save(state = this.controller.state, needsItem = false): boolean {
+    const { strand } = this;
+    const { document, lastImport } = state;
+    const stored = strand.item && findItem('scenario', strand.item.id);
+    const isNew = !strand.item && (needsItem || lastImport !== null);
+    if (document === strand.document && !isNew) return false;
+    const own = stored && !stored.deletedAt && stored.revision === strand.item?.revision ? stored : undefined;
+    // A change of the view alone makes neither an item nor a copy.
+    if (!own && !isNew && hasSameSubstance(document, strand.document)) return false;
+    if (stored && !own && !stored.deletedAt)
+      showNotice({
+        id: 'work-copy',
+        text: 'Another tab has changed this scenario, so your version is saved as a copy.',
+      });
+    const id = own?.id ?? newWorkId();
+    const summary = summarize(state);
+    // The name of an imported file is known only until a reload.
+    summary.detail ??= stored?.detail;
+    scenarioWork.save(id, documentToJson(omitDefaultDisplay(document)), summary);
+    Object.assign(strand, { document, item: { id, revision: (own?.revision ?? 0) + 1 } });
+    return true;
+  }
+}

@@ -1,0 +1,189 @@
+import { Download, Pencil, Trash2 } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
+import { DraftInput } from '../../common/controls/DraftInput.tsx';
+import { formatCount } from '../../common/format.ts';
+import { announce } from '../../common/store/announce.ts';
+import { closeDialog } from '../../common/store/dialogs.ts';
+import { navigate } from '../../common/store/route.ts';
+import { deleteItem, emptyDeleted, restoreItem, type WorkRow } from '../../common/store/work/collection.ts';
+import { itemStore, keyOf, unsavedStore, writeItem } from '../../common/store/work/items.ts';
+import { errorText } from '../../../engine/contract/values.ts';
+import { adoptFormerScenarios } from '../../playground/files/store/scenarioWork.ts';
+import { describeRow, listWork, matchesQuery } from './store/rows.ts';
+import './work.css';
+
+/** Rows are added in pages, so that a long list opens at once. */
+const PAGE_ROWS = 50;
+/** A shorter list needs no filter. */
+const MIN_FILTERED_ROWS = 10;
+
+function Name({ row: { title, link, item } }: { row: WorkRow }): ReactNode {
+  if (!link || item.deletedAt) return <strong>{title}</strong>;
+  return (
+    <a
+      href={`#${link}`}
+      onClick={(event) => {
+        if (event.ctrlKey || event.metaKey || event.shiftKey) return;
+        // The browser would ignore a link to the present address.
+        event.preventDefault();
+        closeDialog();
+        navigate(link);
+      }}
+    >
+      {title}
+    </a>
+  );
+}
+
+function Row({ row }: { row: WorkRow }): ReactNode {
+  const { item, title } = row;
+  const [isRenaming, setRenaming] = useState(false);
+  const [error, setError] = useState('');
+  const isUnsaved = useStore(unsavedStore, (unsaved) => unsaved.has(keyOf(item)));
+  const action = (label: string, icon: ReactNode, run: () => void): ReactNode => (
+    <button
+      type="button"
+      className="icon-button"
+      aria-label={`${label} ${title}`}
+      title={label}
+      onClick={run}
+    >
+      {icon}
+    </button>
+  );
+  function rename(name: string): void {
+    void writeItem({ ...item, name: name.trim() });
+    setRenaming(false);
+  }
+  return (
+    <li>
+      <div className="work-text" ref={(box) => box?.querySelector('input')?.focus()}>
+        {isRenaming ? <DraftInput name="Name" text={title} onCommit={rename} /> : <Name row={row} />}
+        <p className="muted">{describeRow(row)}</p>
+        {(error || isUnsaved) && (
+          <p className="control-error">{error || 'Not saved. Download it to keep it.'}</p>
+        )}
+      </div>
+      {!item.deletedAt && !row.isDamaged && action('Rename', <Pencil />, () => setRenaming(!isRenaming))}
+      {action(
+        'Download',
+        <Download />,
+        () => void row.download().catch((cause) => setError(errorText(cause))),
+      )}
+      {item.deletedAt ? (
+        <button
+          type="button"
+          className="button"
+          aria-label={`Restore ${title}`}
+          onClick={() => restoreItem(item)}
+        >
+          Restore
+        </button>
+      ) : (
+        action('Delete', <Trash2 />, () => {
+          deleteItem(item);
+          announce(`Deleted “${title}”.`);
+        })
+      )}
+    </li>
+  );
+}
+
+/** A row that has just been deleted keeps its place, so that a second click cannot hit the next row. */
+function DeletedRow({ row: { item, title } }: { row: WorkRow }): ReactNode {
+  return (
+    <li>
+      <p className="work-text muted">Deleted “{title}”.</p>
+      {/* oxlint-disable-next-line jsx-a11y/no-autofocus -- it replaces the button that had the focus */}
+      <button type="button" className="button" autoFocus onClick={() => restoreItem(item)}>
+        Undo
+      </button>
+    </li>
+  );
+}
+
+function Rows({ rows, offersUndo }: { rows: readonly WorkRow[]; offersUndo: boolean }): ReactNode {
+  const [count, setCount] = useState(PAGE_ROWS);
+  return (
+    <>
+      <ul className="work-rows">
+        {rows.slice(0, count).map((row) => {
+          const Item = offersUndo && row.item.deletedAt ? DeletedRow : Row;
+          return <Item key={keyOf(row.item)} row={row} />;
+        })}
+      </ul>
+      {rows.length > count && (
+        <button type="button" className="button" onClick={() => setCount(2 * count)}>
+          Show more
+        </button>
+      )}
+    </>
+  );
+}
+
+function Folded({
+  label,
+  count,
+  children,
+}: {
+  label: string;
+  count: number;
+  children: ReactNode;
+}): ReactNode {
+  const [isOpen, setOpen] = useState(false);
+  if (count === 0) return null;
+  return (
+    <details open={isOpen} onToggle={({ currentTarget }) => setOpen(currentTarget.open)}>
+      <summary>
+        {label} ({count})
+      </summary>
+      {isOpen && children}
+    </details>
+  );
+}
+
+/** Everything that the user has made in this browser, newest first. */
+export function YourWork(): ReactNode {
+  const all = listWork(useStore(itemStore));
+  const [openedAt] = useState(Date.now);
+  const [query, setQuery] = useState('');
+  // A blocked database has nothing to adopt.
+  useEffect(() => void adoptFormerScenarios().catch(() => null), []);
+  const rows = all.filter((row) => matchesQuery(row, query));
+  const listed = rows.filter(({ item }) => (item.deletedAt ?? openedAt) >= openedAt);
+  const minor = listed.filter(({ tag }) => tag === 'minor');
+  const deleted = rows.filter(({ item }) => item.deletedAt);
+  return (
+    <div className="work">
+      <p className="muted">
+        {all.length === 0 && 'Nothing yet. '}Your scenarios, programs, lessons and answers are saved as you
+        go, in this browser only. Download an item to keep a copy or to take it elsewhere.
+      </p>
+      {all.length >= MIN_FILTERED_ROWS && (
+        <input
+          className="input"
+          type="search"
+          aria-label="Filter"
+          placeholder="Filter"
+          value={query}
+          onChange={({ target }) => setQuery(target.value)}
+        />
+      )}
+      <Rows rows={listed.filter(({ tag }) => tag !== 'minor')} offersUndo />
+      <Folded label="Small changes" count={minor.length}>
+        <Rows rows={minor} offersUndo />
+      </Folded>
+      <Folded label="Deleted" count={deleted.length}>
+        <Rows rows={deleted} offersUndo={false} />
+        <button
+          type="button"
+          className="button"
+          onClick={() => emptyDeleted(deleted.map(({ item }) => item))}
+        >
+          Erase {formatCount(deleted.length, 'item')} for good
+        </button>
+      </Folded>
+    </div>
+  );
+}

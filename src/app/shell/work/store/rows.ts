@@ -1,0 +1,31 @@
+import type { WorkRow } from '../../../common/store/work/collection.ts';
+import type { WorkItem } from '../../../common/store/work/items.ts';
+import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
+import { scenarioWork } from '../../../playground/files/store/scenarioWork.ts';
+
+const kindLabels = {
+  scenario: 'Scenario',
+  program: 'Program',
+  lesson: 'Lesson',
+  progress: 'Lesson progress',
+};
+
+/** The rows of all kinds, newest first. */
+export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
+  [scenarioWork, programWork]
+    .flatMap((collection) => collection.list(items))
+    .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
+
+const labelOf = ({ kind, id }: WorkItem): string =>
+  kind === 'program' && id.startsWith(EXERCISE_PREFIX) ? 'Exercise' : kindLabels[kind];
+
+const timeFormat = new Intl.DateTimeFormat([], { dateStyle: 'medium', timeStyle: 'short' });
+
+/** "Scenario · 4 Jan 2027, 21:52 · orders.csv". */
+export const describeRow = ({ item, detail, isDamaged }: WorkRow): string =>
+  [isDamaged && 'Damaged', labelOf(item), item.updatedAt > 0 && timeFormat.format(item.updatedAt), detail]
+    .filter(Boolean)
+    .join(' · ');
+
+export const matchesQuery = ({ item, title, detail = '' }: WorkRow, query: string): boolean =>
+  `${title} ${labelOf(item)} ${detail}`.toLowerCase().includes(query.trim().toLowerCase());

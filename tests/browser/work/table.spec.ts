@@ -1,0 +1,124 @@
+/** Takes every kind of work through everything that could lose it. */
+import { readFile } from 'node:fs/promises';
+import type { BrowserContext } from '@playwright/test';
+import { watch } from '../lab.ts';
+import { expect, PlaygroundDriver, test } from '../playground/fixture.ts';
+import { openFromList, openList } from './fixture.ts';
+import { type Kind, kinds } from './kinds.ts';
+
+/** These run in the page. */
+const refusals = {
+  full(): void {
+    Storage.prototype.setItem = IDBObjectStore.prototype.put = () => {
+      throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
+    };
+  },
+  blocked(): void {
+    const deny = (): never => {
+      throw new DOMException('Access is denied for this document.', 'SecurityError');
+    };
+    for (const name of ['localStorage', 'sessionStorage']) Object.defineProperty(window, name, { get: deny });
+    IDBFactory.prototype.open = deny;
+  },
+};
+
+/** A scenario's address follows it with a short delay. */
+async function make(app: PlaygroundDriver, kind: Kind, version: number): Promise<void> {
+  const before = app.page.url();
+  await kind.make(app, version);
+  if (kind.isCopied) await expect(app.page).not.toHaveURL(before);
+}
+
+async function begin(app: PlaygroundDriver, kind: Kind): Promise<void> {
+  await app.page.goto(`${process.env.MURMURATION_ADDRESS}#${kind.start}`);
+  await (kind.start.startsWith('lessons') ? app.title.first().waitFor() : app.settle());
+  await make(app, kind, 1);
+}
+
+async function openTab(
+  context: BrowserContext,
+  address: string,
+  problems: string[],
+): Promise<PlaygroundDriver> {
+  const page = await context.newPage();
+  watch(page, address, problems);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  return new PlaygroundDriver(page, address);
+}
+
+for (const [position, kind] of kinds.entries())
+  test.describe(kind.name, () => {
+    // Every kind meets a reload and an example in each run of the tests. The other columns are the store's alone.
+    const tag = position === 0 ? [] : ['@all'];
+
+    test('survives a reload, and an example opened on top of it', async ({ playground: app, page }) => {
+      await begin(app, kind);
+      await page.reload();
+      await kind.shows(app, 1);
+      await app.open('playground?example=raft');
+      await app.type('Agents', '7');
+      await page.reload();
+      await openFromList(app, kind.row);
+      await kind.shows(app, 1);
+      await expect((await openList(app)).filter({ hasText: kind.row })).toHaveCount(1);
+    });
+
+    test(
+      'survives a restart of the browser',
+      { tag },
+      async ({ playwright, launchOptions, address, problems }, info) => {
+        const launch = () =>
+          playwright.chromium.launchPersistentContext(info.outputPath('profile'), {
+            ...launchOptions,
+            serviceWorkers: 'block',
+          });
+        const before = await launch();
+        const first = await openTab(before, address, problems);
+        await begin(first, kind);
+        await first.page.goto('about:blank');
+        await before.close();
+        const after = await launch();
+        const app = await openTab(after, address, problems);
+        await app.page.goto(`${address}#examples`);
+        await openFromList(app, kind.row);
+        await kind.shows(app, 1);
+        await after.close();
+      },
+    );
+
+    test('survives two tabs', { tag }, async ({ playground: app, context, address, problems }) => {
+      await begin(app, kind);
+      const other = await openTab(context, address, problems);
+      await other.page.goto(`${address}#examples`);
+      await openFromList(other, kind.row);
+      await kind.shows(other, 1);
+      await make(other, kind, 2);
+      await kind.shows(other, 2);
+      await other.page.reload();
+      if (!kind.isCopied) return kind.shows(app, 2);
+      // The first tab still shows version 1, and changes it without knowing of version 2.
+      await make(app, kind, 3);
+      await app.page.reload();
+      await kind.shows(app, 3);
+      await other.page.reload();
+      await kind.shows(other, 2);
+      await openFromList(app, kind.row, 1);
+      await kind.shows(app, 2);
+    });
+
+    for (const [refusal, refuse] of Object.entries(refusals))
+      test(`is offered as a file if storage is ${refusal}`, { tag }, async ({ playground: app, page }) => {
+        await page.addInitScript(refuse);
+        await begin(app, kind);
+        const notice = page.getByRole('alert').filter({ hasText: 'cannot save your work' });
+        await expect(notice).toHaveCount(1);
+        await kind.shows(app, 1);
+        const download = page.waitForEvent('download');
+        await notice.getByRole('button', { name: 'Download' }).click();
+        expect(await readFile(await (await download).path(), 'utf8')).toContain(kind.inFile);
+        const question = page.waitForEvent('dialog');
+        await page.close({ runBeforeUnload: true });
+        expect((await question).type()).toBe('beforeunload');
+        await (await question).accept();
+      });
+  });
