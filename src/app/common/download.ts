@@ -8,11 +8,8 @@ export function downloadFile(name: string, type: string, content: BlobPart): voi
 
 const MAX_FILE_NAME_LENGTH = 80;
 
-/** "why-teams-fail.html" for the title "Why teams fail?". */
-export function fileNameOf(title: string, extension: string): string {
-  const words = title
-    .slice(0, MAX_FILE_NAME_LENGTH)
-    .toLowerCase()
-    .match(/[\p{L}\p{N}]+/gu);
-  return `${words?.join('-') ?? 'murmuration'}.${extension}`;
-}
+/** A title as the name of a file, without an extension: "Review queue (2)" gives "review-queue-2". */
+export const fileNameOf = (title: string): string =>
+  (title.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? ['untitled'])
+    .join('-')
+    .slice(0, MAX_FILE_NAME_LENGTH);

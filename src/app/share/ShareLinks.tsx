@@ -70,7 +70,11 @@ export function ShareLinks({ title, hash, documents, options = {}, children }: S
     setDownload({ isBusy: true });
     try {
       const examples = documents.flatMap((one) => one?.example ?? []);
-      downloadFile(fileNameOf(title, 'html'), 'text/html', await buildStandaloneHtml(title, start, examples));
+      downloadFile(
+        `${fileNameOf(title)}.html`,
+        'text/html',
+        await buildStandaloneHtml(title, start, examples),
+      );
       setDownload({});
     } catch (error) {
       setDownload({ error: errorText(error) });

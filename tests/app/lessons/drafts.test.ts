@@ -107,7 +107,10 @@ describe('what release 0.14 stored', () => {
   ] as const)('as a %s that is cut short is listed as damaged', async (prefix, kind, work) => {
     localStorage.setItem(`murmuration.${prefix}.cut`, '{"ste');
     await adoptFormerRecords();
-    expect(work.describe(findItem(kind, 'cut')!)).toMatchObject({ isDamaged: true, item: { body: '{"ste' } });
+    expect(work.list().find(({ item }) => item === findItem(kind, 'cut'))).toMatchObject({
+      isDamaged: true,
+      item: { body: '{"ste' },
+    });
   });
 });
 

@@ -49,6 +49,13 @@ export function largeEdgeList(agents: number): string {
 const networkOf = ({ view }: PlaygroundDriver): Locator =>
   view.getByRole('img', { name: /^Network of/ }).first();
 
+const lessonTitleIn = (page: Page): Locator => page.getByLabel('Lesson title', { exact: true });
+
+async function showsDraft({ page }: PlaygroundDriver, version: number): Promise<void> {
+  await programIn(page).press('Control+End');
+  await expect(programIn(page)).toContainText(`// Draft ${version}`);
+}
+
 export const kinds: readonly Kind[] = [
   {
     name: 'Your system',
@@ -94,11 +101,41 @@ export const kinds: readonly Kind[] = [
       await app.show('Code');
       await appendLine(app.page, `// Draft ${version}`);
     },
-    async shows({ page }, version) {
-      await programIn(page).press('Control+End');
-      await expect(programIn(page)).toContainText(`// Draft ${version}`);
-    },
+    shows: showsDraft,
     row: /Program/,
     inFile: '// Draft 1',
+  },
+  {
+    name: 'an exercise',
+    start: 'lessons/programming/1',
+    make: ({ page }, version) => appendLine(page, `// Draft ${version}`),
+    shows: showsDraft,
+    row: /Exercise/,
+    inFile: '// Draft 1',
+  },
+  {
+    name: 'a lesson',
+    start: 'lessons',
+    async make({ page }, version) {
+      if (version === 1) await page.getByRole('button', { name: 'New lesson' }).click();
+      await lessonTitleIn(page).fill(`Draft ${version}`);
+    },
+    shows: ({ page }, version) => expect(lessonTitleIn(page)).toHaveValue(`Draft ${version}`),
+    row: /Draft \d.*Lesson/,
+    inFile: 'Draft 1',
+  },
+  {
+    name: 'progress in a lesson',
+    start: 'lessons/consensus/2',
+    async make(app, version) {
+      await app.picker('Lesson step').selectOption({ index: version === 1 ? 1 : 4 });
+      await app.page.getByRole('group', { name: 'Prediction' }).getByRole('button').first().click();
+    },
+    async shows(app, version) {
+      await app.picker('Lesson step').selectOption('Summary');
+      await expect(app.page.getByText(new RegExp(`You predicted \\d of ${version} correctly`))).toBeVisible();
+    },
+    row: /Consensus and quorums.*Lesson progress/,
+    inFile: '"answer"',
   },
 ];

@@ -8,12 +8,12 @@ import { type Kind, kinds } from './kinds.ts';
 
 /** These run in the page. */
 const refusals = {
-  full(): void {
+  full: (): void => {
     Storage.prototype.setItem = IDBObjectStore.prototype.put = () => {
       throw new DOMException('The quota has been exceeded.', 'QuotaExceededError');
     };
   },
-  blocked(): void {
+  blocked: (): void => {
     const deny = (): never => {
       throw new DOMException('Access is denied for this document.', 'SecurityError');
     };

@@ -32,5 +32,5 @@ it('keeps a title as text in the embed code and the file name', () => {
   expect(iframeSnippet('?embed&views=run', title)).toContain(
     'src="?embed&amp;views=run" title="Größe: &quot;A&quot; &lt;b&gt; &amp; C/D"',
   );
-  expect(fileNameOf(title, 'html')).toBe('größe-a-b-c-d.html');
+  expect(fileNameOf(title)).toBe('größe-a-b-c-d');
 });

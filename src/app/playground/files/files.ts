@@ -10,7 +10,7 @@ import { downloadFile, fileNameOf } from '../../common/download.ts';
 
 function downloadDocument({ state: { catalog, document } }: PlaygroundController): void {
   downloadFile(
-    fileNameOf(headingOf(catalog, document).title, 'json'),
+    `${fileNameOf(headingOf(catalog, document).title)}.json`,
     'application/json',
     encodeFile(document),
   );

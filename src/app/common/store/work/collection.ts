@@ -26,7 +26,7 @@ interface WorkRules<T> {
   summarize(body: T, id: string): WorkSummary;
   /** The fragment that opens an item, if it can be opened. */
   linkOf(id: string, body: T | undefined): string | undefined;
-  /** The file that Download saves. */
+  /** The file that Download saves. `extension` starts with its dot. */
   toFile(body: T, id: string): { extension: string; text: string };
 }
 
@@ -152,8 +152,8 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     if (body === undefined) throw new Error(`This browser no longer has the content of “${title}”.`);
     const { extension, text } = isBody(body)
       ? rules.toFile(body, item.id)
-      : { extension: 'damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
-    downloadFile(fileNameOf(title, extension), 'application/octet-stream', text);
+      : { extension: '.damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
+    downloadFile(fileNameOf(title) + extension, 'application/octet-stream', text);
   }
 
   collections.push({ list });

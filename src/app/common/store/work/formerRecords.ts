@@ -9,6 +9,9 @@ import {
   writeItem,
 } from './items.ts';
 
+/** Scenarios that were too large for a link are in IndexedDB, under this prefix and their id. */
+export const FORMER_DOCUMENT_PREFIX = 'playground-document-';
+
 interface FormerStore {
   prefix: string;
   kind: WorkKind;
@@ -36,9 +39,31 @@ async function adoptRecord(key: string, { prefix, kind, defaults }: FormerStore)
     localStorage.removeItem(key);
 }
 
+const FORMER_SYSTEM_KEY = 'murmuration-your-system';
+
+/** Each tab kept the address of Your system: a packed link, or the id of a document in IndexedDB. */
+async function adoptSystem(): Promise<void> {
+  const link = sessionStorage.getItem(FORMER_SYSTEM_KEY) ?? '';
+  const [, packed, storedId] = /^v2\.(.+)|stored=(\w+)/.exec(link) ?? [];
+  if (!packed && !storedId) return;
+  const content = packed
+    ? { id: newWorkId(), body: (await import('../../../../document/links/packedJson.ts')).unpackJson(packed) }
+    : { id: storedId, bodyKey: FORMER_DOCUMENT_PREFIX + storedId };
+  const header = {
+    kind: 'scenario',
+    title: 'Your system',
+    tag: 'system',
+    revision: 1,
+    updatedAt: Date.now(),
+  } as const;
+  if (findItem('scenario', content.id) ?? (await writeItem({ ...header, ...content })))
+    sessionStorage.removeItem(FORMER_SYSTEM_KEY);
+}
+
 export const adoptFormerRecords = (): Promise<unknown> =>
-  Promise.allSettled(
-    listStoredKeys().flatMap((key) =>
+  Promise.allSettled([
+    adoptSystem(),
+    ...listStoredKeys().flatMap((key) =>
       formerStores.filter(({ prefix }) => key.startsWith(prefix)).map((store) => adoptRecord(key, store)),
     ),
-  );
+  ]);

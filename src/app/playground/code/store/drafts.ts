@@ -24,7 +24,7 @@ export const programWork = openCollection<Draft>('program', {
     Number.isFinite(savedAt),
   summarize: ({ source }) => ({ title: nameOf(source) }),
   linkOf: (id) => `playground?draft=${encodeURIComponent(id)}`,
-  toFile: ({ source }) => ({ extension: 'js', text: source }),
+  toFile: ({ source }) => ({ extension: '.js', text: source }),
 });
 
 export const draftStore = programWork.store;

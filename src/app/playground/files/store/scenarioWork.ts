@@ -4,6 +4,7 @@ import { FORMAT_NAME, FORMAT_VERSION } from '../../../../document/links/savedFil
 import { isObject, type JsonObject } from '../../../../engine/contract/values.ts';
 import { withTimeout } from '../../../common/delay.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
+import { FORMER_DOCUMENT_PREFIX } from '../../../common/store/work/formerRecords.ts';
 import { findItem, itemStore, readBody, writeItem } from '../../../common/store/work/items.ts';
 
 /** The address of an item. It works only in this browser. */
@@ -20,7 +21,7 @@ export const scenarioWork = openCollection<JsonObject>('scenario', {
   summarize: (body) => ({ title: findTitle(body) }),
   linkOf: storedLink,
   toFile: (body) => ({
-    extension: 'json',
+    extension: '.json',
     text: `${JSON.stringify({ format: FORMAT_NAME, version: FORMAT_VERSION, ...body }, null, 2)}\n`,
   }),
 });
@@ -30,15 +31,14 @@ export const findLatestSystem = (): string | undefined =>
   scenarioWork.list().find(({ item, tag, isDamaged }) => tag === 'system' && !item.deletedAt && !isDamaged)
     ?.item.id;
 
-const FORMER_PREFIX = 'playground-document-';
 const FORMER_INDEX = 'playground-documents';
 
 /** Releases up to 0.14 kept scenarios that were too large for a link in IndexedDB. Each gets an item that points to it. */
 export async function adoptFormerScenarios(): Promise<void> {
-  const formerKeys = (await keys()).map(String).filter((key) => key.startsWith(FORMER_PREFIX));
+  const formerKeys = (await keys()).map(String).filter((key) => key.startsWith(FORMER_DOCUMENT_PREFIX));
   for (const bodyKey of formerKeys) {
     if ([...itemStore.getState().values()].some((item) => item.bodyKey === bodyKey)) continue;
-    const id = bodyKey.slice(FORMER_PREFIX.length);
+    const id = bodyKey.slice(FORMER_DOCUMENT_PREFIX.length);
     const title = findTitle((await get<JsonObject>(bodyKey)) ?? {});
     // The id was the time of the first write.
     await writeItem({

@@ -1,5 +1,7 @@
 import type { WorkRow } from '../../../common/store/work/collection.ts';
 import type { WorkItem } from '../../../common/store/work/items.ts';
+import { lessonWork } from '../../../lessons/store/drafts.ts';
+import { progressWork } from '../../../lessons/store/storedProgress.ts';
 import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
 import { scenarioWork } from '../../../playground/files/store/scenarioWork.ts';
 
@@ -12,7 +14,7 @@ const kindLabels = {
 
 /** The rows of all kinds, newest first. */
 export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
-  [scenarioWork, programWork]
+  [scenarioWork, programWork, lessonWork, progressWork]
     .flatMap((collection) => collection.list(items))
     .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
 
