@@ -40,6 +40,10 @@ export interface CheckSettings {
   /** The most seconds from the last fault or new work until the goal is met. */
   maxLatency?: number;
   baseline?: Baseline;
+  /** In runs with random faults, the largest minority of the agents crashes for good. */
+  minorityStaysDown?: boolean;
+  /** Each run has the bandit's arms in another order, so that a program cannot know the best one. */
+  rotatesArms?: boolean;
 }
 
 /** The values of the settings that the user leaves out. A default check may go beyond these numbers. */

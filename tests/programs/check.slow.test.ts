@@ -42,6 +42,24 @@ describe('each exercise', () => {
     expect(early.length > 0 ? early : await findBroken(scenario, settings, all)).toEqual([step.reason]);
     expect(await findBroken(solved, settings, runs)).toEqual([]);
   });
+
+  const leadsAlone = 'agent({ init() { if (me.id === 0) me.lead(1); } });';
+  const decidesAlone = `agent({
+    init: () => me.id === 0 && me.after(0, 'tell'),
+    onTimer: { tell() { me.decide(me.input); me.broadcast('value', me.input); me.after(1, 'tell'); } },
+    onMessage: { value: (value) => me.decide(value) },
+  });`;
+  it.each([
+    { number: 4, source: leadsAlone, reason: 'election' },
+    { number: 5, source: decidesAlone, reason: 'consensus' },
+    { number: 6, source: 'agent({ act: () => 2 });', reason: 'baseline' },
+  ])('$number refuses a program that avoids the problem', async ({ number, source, reason }) => {
+    const { scenario, view } = programming.lesson.steps[number - 1].playground ?? expect.unreachable();
+    const [{ family }] = programsOf(scenario);
+    const { check: settings = {} } = view;
+    const shortcut = { ...scenario, [family]: { id: 'custom', source } };
+    expect(await findBroken(shortcut, settings, settings.runs ?? 200)).toEqual([reason]);
+  });
 });
 
 it.each(starters.filter(({ id }) => id !== 'flooding' && id !== 'push-sum'))(

@@ -19,6 +19,8 @@ const rules: Record<keyof CheckSettings, FieldRule> = {
   settleSeconds: seconds,
   maxMessages: wholeNumber,
   maxLatency: seconds,
+  minorityStaysDown: oneOf([true, false]),
+  rotatesArms: oneOf([true, false]),
   baseline: {
     accepts: (value) =>
       isObject(value) &&

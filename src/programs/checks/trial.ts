@@ -87,6 +87,20 @@ function drawEpisode(kind: FaultKind, size: number, faultSeconds: number, chance
   ];
 }
 
+/** Adds crashes without a restart. Half of the time they come before any message has arrived. */
+function withMinorityDown(
+  episodes: readonly Step[],
+  size: number,
+  faultSeconds: number,
+  chance: Chance,
+): Step[] {
+  const first = chance.below(size);
+  const down = Array.from({ length: Math.floor((size - 1) / 2) }, (_, offset) => (first + offset) % size);
+  const time = chance.flip(0.5) ? 0 : roundTime(chance.uniform() * faultSeconds);
+  const others = episodes.filter(([{ agent = -1 }]) => !down.includes(agent));
+  return [...others, ...down.map((agent): Step => [{ time, do: 'crash', agent }])];
+}
+
 /** The clients' parameters that the user has not set. Few keys make requests conflict. */
 function drawClients({ choosesClients, scenario, settings }: CheckPlan, chance: Chance): Trial['clients'] {
   if (!choosesClients) return {};
@@ -124,9 +138,12 @@ export function* drawPlainTrial(plan: CheckPlan, seed: number, agents: number): 
     .map(([, key]): [string, number] => [key, pick(chance, RATES)]);
   const episodeKinds = kinds.filter((kind) => kind === 'crash' || kind === 'partition');
   const episodeCount = episodeKinds.length > 0 ? 1 + chance.below(MAX_EPISODES) : 0;
-  const steps = Array.from({ length: episodeCount }, () =>
+  const episodes = Array.from({ length: episodeCount }, () =>
     drawEpisode(pick(chance, episodeKinds), size, faultSeconds, chance),
   );
+  const steps = plan.settings.minorityStaysDown
+    ? withMinorityDown(episodes, size, faultSeconds, chance)
+    : episodes;
   const { hasMoreWork, addsWork, hasBudget } = plan;
   if (addsWork && !hasMoreWork && !hasBudget) steps.push(...drawNewWork(size, faultSeconds, chance));
   return {
@@ -165,11 +182,22 @@ export function isAimedRun(plan: CheckPlan, run: number, agents: number): boolea
   return run % PLAIN_EVERY !== PLAIN_EVERY - 1;
 }
 
-export function scenarioOf({ scenario, hasMoreWork }: CheckPlan, trial: Trial): Scenario {
+/** A bandit's table with its columns rotated by the seed, so that successive runs put each arm in each place. */
+function rotateArms({ environment: { arms } }: Scenario, seed: number): { arms?: Value } {
+  if (!Array.isArray(arms)) return {};
+  return { arms: arms.map((row: number[]) => row.map((_, arm) => row[(arm + seed) % row.length])) };
+}
+
+export function scenarioOf({ scenario, settings, hasMoreWork }: CheckPlan, trial: Trial): Scenario {
   const { seed, agents, rates, clients } = trial;
   // Shrinking may have switched off the environment's further work. `limit: 1` stops it after the first item.
   const stopsWork = hasMoreWork && !trial.hasMoreWork;
-  const environment = { ...clients, ...scenario.environment, ...(stopsWork && { limit: 1 }) };
+  const environment = {
+    ...clients,
+    ...scenario.environment,
+    ...(settings.rotatesArms && rotateArms(scenario, seed)),
+    ...(stopsWork && { limit: 1 }),
+  };
   const network = { ...scenario.network, loss: 0, duplication: 0, ...rates };
   return { ...scenario, seed, agents, environment, network };
 }

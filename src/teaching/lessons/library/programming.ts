@@ -89,11 +89,11 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Leader election',
-        text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits. Most runs go well. Press Check to find one with two leaders, read its log, and repair the program.',
+        text: 'An agent that hears from no leader starts a new term and asks for votes. No term may have two leaders, even when agents crash or the network splits, and any majority must be able to elect one. Most runs go well. Press Check to find one with two leaders, read its log, and repair the program.',
         ...stage(programScenario('protocol', electionWithoutVoteLimit, { environment: noUpdates }), {
           charts: ['protocol.leaderTerm'],
           pace: 0.5,
-          check: { goal: 'election', settleSeconds: 15 },
+          check: { goal: 'election', settleSeconds: 15, minorityStaysDown: true },
         }),
         exercise: {
           hint: 'Two majorities always share an agent. What does that agent do in the log? Remember whom you voted for in this term, yourself included, somewhere that survives a crash.',
@@ -106,11 +106,11 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Consensus across crashes',
-        text: 'This is single-decree Paxos: all agents must decide the same input. It is correct as long as no agent crashes. Press Check to find a run that fails, read its log, and repair the one line that is wrong.',
+        text: 'This is single-decree Paxos: all agents must decide the same input, even if a minority stays down. It is correct as long as no agent crashes. Press Check to find a run that fails, read its log, and repair the one line that is wrong.',
         ...stage(programScenario('protocol', forgetfulPaxos, { agents: 3, environment: noUpdates }), {
           charts: ['protocol.decided'],
           pace: 0.5,
-          check: { goal: 'consensus' },
+          check: { goal: 'consensus', minorityStaysDown: true },
         }),
         exercise: {
           hint: 'Select an agent that crashes, and compare its state in the inspector just before the crash and just after the restart. Click a time in the log to go there.',
@@ -122,7 +122,7 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Learning together',
-        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it.',
+        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it, whichever option is the best.',
         ...stage(
           programScenario('learner', solitaryUcb, {
             agents: 8,
@@ -136,6 +136,7 @@ export const programming: BuiltInLesson = {
               faults: [],
               runs: 10,
               settleSeconds: 200,
+              rotatesArms: true,
               baseline: { learner: { id: 'ucb1' }, metric: 'environment.regret', share: 0.6 },
             },
           },
