@@ -6,11 +6,8 @@ import { fitGoalAxis, type GoalAxis } from './store/goalAxis.ts';
 import type { ChartSeries } from '../views/charts/draw/types.ts';
 import { GREEN } from '../views/drawing/draw/palette.ts';
 import { formatQuantity } from '../common/format.ts';
-import { Chart, type ChartGeometry } from '../views/charts/Chart.tsx';
+import { Chart } from '../views/charts/Chart.tsx';
 import { describeBounds } from './GoalList.tsx';
-
-/** In pixels. A thinner goal region has its label underneath, if there is room. */
-const MIN_LABELLED_HEIGHT = 36;
 
 interface AttemptPlotProps {
   goals: readonly Goal[];
@@ -38,23 +35,6 @@ function describePlot({ goals, attempts, isClass }: AttemptPlotProps): string {
     return `Attempt ${number}, ${settings}: ${measured.join(', ')}; ${isSolved ? 'solved' : 'not solved'}.`;
   });
   return [...bounds, ...(results.length > 0 ? results : ['No attempts yet.'])].join(' ');
-}
-
-/** An axis' `target` is the part of its `domain` that meets the goal. */
-function renderGoalRegion(x: GoalAxis, y: GoalAxis, scales: ChartGeometry): ReactNode {
-  const [left, right] = x.target.map((value) => scales.x(value));
-  const [bottom, top] = y.target.map((value) => scales.y(value));
-  const hasRoomBelow = y.target[0] > y.domain[0];
-  const isLabelBelow = bottom - top < MIN_LABELLED_HEIGHT && hasRoomBelow;
-  return (
-    <span
-      className="lesson-goal-region"
-      style={{ left, top, width: right - left, height: bottom - top }}
-      data-low={isLabelBelow}
-    >
-      <span>Goal</span>
-    </span>
-  );
 }
 
 /**
@@ -90,7 +70,7 @@ export function AttemptPlot({ goals, attempts, isClass }: AttemptPlotProps): Rea
       subtitle={attempts.length === 0 ? 'each Check adds a point' : 'by attempt'}
       description={describePlot({ goals, attempts, isClass })}
       labels="none"
-      overlay={(scales) => renderGoalRegion(x, y, scales)}
+      region={{ x: x.target, y: y.target, label: 'Goal' }}
       {...{ x, y, series }}
     />
   );

@@ -45,6 +45,17 @@ test('a phone’s page downloads as a whole slide, and plays on', async ({ playg
   await expect(page.getByRole('button', { name: 'Pause', includeHidden: true })).toBeAttached();
 });
 
+test('a challenge’s slide has the goal’s region, and no headline', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('lessons/gossip/5');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  expect(await readSlide(page)).toMatch(
+    /^Gossip with random peers Gossip \S+ coverage now .* Messages Goal Simulated/,
+  );
+});
+
 test('a slide states the rule of each design, as its page does', { tag: '@all' }, async ({
   playground,
   page,

@@ -7,7 +7,7 @@ import { type ChartLayout, layOutChart, positionOf } from './draw/layout.ts';
 import { movePoint, nearestPoint, pointsInColumn } from './draw/pick.ts';
 import type { ChartPoint, ChartSpec } from './draw/types.ts';
 import type { Palette } from '../drawing/draw/palette.ts';
-import type { Rect, Scale, Size, Surface } from '../drawing/draw/surface.ts';
+import type { Rect, Size, Surface } from '../drawing/draw/surface.ts';
 import { drawSvg } from '../drawing/draw/svgSurface.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { FigureFrame, type FigureProps } from '../figure/FigureFrame.tsx';
@@ -19,12 +19,6 @@ import { pointerPosition, usePlotSize } from '../drawing/usePlotSize.ts';
 import { type Scrub, useScrub } from './useScrub.ts';
 import { useSteadyAxis } from './useSteadyAxis.ts';
 import { useZoomDrag, type Zoom } from './useZoomDrag.ts';
-
-/** The chart's scales, in CSS pixels from the overlay's top left corner. */
-export interface ChartGeometry {
-  x: Scale;
-  y: Scale;
-}
 
 export interface ChartProps extends ChartSpec, FigureProps {
   /** Called with the nearest point on a click, or the focused point on Enter. */
@@ -38,18 +32,12 @@ export interface ChartProps extends ChartSpec, FigureProps {
   banner?: ReactNode;
   /** While true, as during a drag, the y-axis keeps its limits. While false, it glides to any new ones. */
   holdsAxis?: boolean;
-  /** HTML laid over the plot, such as a handle for guessing. */
-  overlay?(geometry: ChartGeometry): ReactNode;
+  /** HTML laid over the plot, such as a note on why it is empty. */
+  overlay?(): ReactNode;
   /** Replaces the generated description for screen readers. */
   description?: string;
   /** The accessible name, where another chart on the screen may have the same title. */
   name?: string;
-}
-
-/** Converts a layout from drawing units, each of which is `scale` CSS pixels. */
-function geometryOf({ x, y }: ChartLayout, scale: number): ChartGeometry {
-  const toPixels = (axis: Scale): Scale => axis.copy().range(axis.range().map((end) => end * scale));
-  return { x: toPixels(x.scale), y: toPixels(y.scale) };
 }
 
 /** The heading of a tooltip: the point's own label, if it has one, and its x value. */
@@ -213,9 +201,7 @@ export function Chart(props: ChartProps): ReactNode {
           onClick={onClick}
         />
       </PlotControl>
-      {overlay && size.width > 0 && (
-        <div className="viz-overlay">{overlay(geometryOf(layout, size.scale))}</div>
-      )}
+      {overlay && size.width > 0 && <div className="viz-overlay">{overlay()}</div>}
       {cursor && cursorPosition && (
         <PlotTooltip at={cursorPosition} size={size}>
           {describeColumn(layout, cursor)}

@@ -2,7 +2,7 @@
 import { cross as cartesianProduct, least, sort } from 'd3';
 import { shallow } from 'zustand/vanilla/shallow';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
-import { type Colour, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
+import { type Colour, GREEN, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
 import {
   FONT_SIZE,
@@ -19,6 +19,9 @@ import type { SeriesStyle } from './series.ts';
 import type { ChartSpec } from './types.ts';
 
 const PERIOD_OPACITY = 0.09;
+const REGION_OPACITY = 0.12;
+/** Inside a lower region, its label would cover the points. */
+const MIN_LABELLED_HEIGHT = 36;
 /** Half the width of a gap's cross. */
 const CROSS_ARM = 3.5;
 const MAX_POINT_LABELS = 30;
@@ -168,6 +171,21 @@ function listGuides({ spec, x, y }: ChartLayout): Required<Pick<ChartSpec, 'mark
   };
 }
 
+function drawRegion(surface: Surface, palette: Palette, { spec: { region }, plot, x, y }: ChartLayout): void {
+  if (!region) return;
+  const [left, right] = region.x.map((value) => x.scale(value));
+  const [bottom, top] = region.y.map((value) => y.scale(value));
+  const colour = resolveColour(palette, GREEN);
+  for (const style of [
+    { fill: colour, opacity: REGION_OPACITY },
+    { stroke: colour, dash: [3, 2] },
+  ])
+    surface.path(style, (path) => path.rect(left, top, right - left, bottom - top));
+  const isLabelBelow = bottom - top < MIN_LABELLED_HEIGHT && bottom + FONT_SIZE < plot.y + plot.height;
+  const labelY = (isLabelBelow ? bottom : top) + 0.75 * FONT_SIZE;
+  surface.text(region.label, left + FONT_SIZE / 3, labelY, { fill: colour, bold: true });
+}
+
 /**
  * A marker is a vertical line at an x value, or a shaded period if it has an `end`. A reference is a horizontal line.
  * They and the playhead go under the series and all labels.
@@ -176,6 +194,7 @@ export function drawGuides(surface: Surface, palette: Palette, layout: ChartLayo
   const { spec, plot, x, y } = layout;
   const { markers, references } = listGuides(layout);
   const [right, bottom] = [plot.x + plot.width, plot.y + plot.height];
+  drawRegion(surface, palette, layout);
   for (const { x: start, end } of markers)
     if (end !== undefined)
       surface.path({ fill: palette.soft, opacity: PERIOD_OPACITY }, (path) =>
