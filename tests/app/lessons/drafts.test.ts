@@ -63,12 +63,15 @@ describe('a draft', () => {
   });
 
   it('of someone else’s lesson is a new lesson, unless its author says otherwise', () => {
-    const theirs = { ...lesson, id: 'theirs' };
+    const theirs = { ...lesson, title: 'Theirs', id: 'theirs' };
     const id = drafts.draftForEditing(packLesson(theirs), theirs);
     expect(draftOf(id).lesson.id).not.toBe('theirs');
     takeNoticeAction();
     expect(draftOf(id).lesson.id).toBe('theirs');
     expect(drafts.draftForEditing(packLesson(theirs), theirs)).toBe(id);
+    const changedByHand = { ...theirs, goal: 'Another' };
+    const other = draftOf(drafts.draftForEditing(packLesson(changedByHand), changedByHand));
+    expect(other.lesson).toMatchObject({ id: 'theirs', goal: 'Another' });
   });
 });
 

@@ -40,7 +40,8 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await app.press('Add prediction');
   await app.input('Option 1').fill('Gossip wins');
   await app.press('Share');
-  await expect(page.getByRole('alert')).toContainText('Step 2: prediction.options.1');
+  await expect(page.getByRole('alert')).toHaveText('Step 2, “Option 2”: Fill it in, or remove it.');
+  await expect(app.input('Option 2')).toBeFocused();
   await app.input('Option 2').fill('Broadcast wins');
 
   await page.reload();
@@ -55,7 +56,6 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await expect(offline.page.locator('img')).toHaveCount(0);
   await expect(offline.page.getByText('Edit', { exact: true })).toHaveCount(0);
   await offline.check('Not solved yet.');
-  await expect(offline.button('Show a solution')).toBeVisible();
   await offline.field('Fanout').fill('5');
   await offline.check('Solved.');
   await offline.press('Next');

@@ -1,10 +1,12 @@
 import type { Page } from '@playwright/test';
+import { examples } from '../../../src/content/examples/index.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
 import { expect, sidewaysOverflow, test } from './fixture.ts';
 import { PROJECTOR } from './slide.ts';
 
 const { steps } = whenAndWhy.lesson;
+const raft = examples.find(({ id }) => id === 'raft');
 const WALK_MS = 120_000;
 
 const controlOf = (page: Page) => page.getByRole('group', { name: 'Action' });
@@ -243,7 +245,7 @@ test('a teacher writes a tour with a guess, a finding, the Overview and an endin
   await app.input('Link 1').fill('Homework');
   await app.input('Link 1: address').fill('#lessons/consensus');
   await app.input('Add a step from an example').selectOption('overview');
-  await app.input('Add a step from an example').selectOption({ label: 'Raft leader election' });
+  await app.input('Add a step from an example').selectOption({ label: raft?.question });
   await app.press('Add action');
   await app.input('Change').selectOption('leader');
   await app.input('No earlier than (simulated seconds)').fill('0.5');

@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
@@ -25,6 +25,7 @@ import { PageHeading } from '../PageHeading.tsx';
 import { ShareLesson, saveLesson } from '../ShareLesson.tsx';
 import { LineField, NumberField, TextField } from './fields.tsx';
 import { DETAILS, Outline } from './Outline.tsx';
+import { describeProblem, focusField, type Problem } from './problems.ts';
 import { SameQuestion } from './SameQuestion.tsx';
 import { StepEditor } from './StepEditor.tsx';
 import { StepPreview } from './StepPreview.tsx';
@@ -80,7 +81,8 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const draft = useMemo(() => stored && readDraft(id, stored), [id, stored]);
   const isUnstored = useStore(unsavedStore, (items) => items.has(keyOf({ kind: 'lesson', id })));
   const [selected, setSelected] = useState(selections.get(id) ?? DETAILS);
-  const [error, setError] = useState('');
+  const [problem, setProblem] = useState<Problem>();
+  const form = useRef<HTMLDivElement>(null);
   // The packed lesson while the Share dialog is open, and otherwise empty.
   const [sharedId, setSharedId] = useState('');
   usePageTitle('Lesson editor');
@@ -89,6 +91,9 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
     selectDraft(id);
     selections.set(id, selected);
   }, [id, selected]);
+  useEffect(() => {
+    if (problem?.field && form.current) focusField(form.current, problem.field);
+  }, [problem]);
   if (!draft)
     return (
       <LessonList problem="This draft is not stored in this browser. Its author can send it with Share or Save file." />
@@ -101,16 +106,19 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
   // The preview restarts when what the step runs changes, but not while its texts are edited.
   const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question ?? step?.overview)}`;
+  function showProblem(found: Problem): void {
+    setProblem(found);
+    setSelected(found.step ?? DETAILS);
+  }
   /** Validates the draft, and packs it into the text that stands for it in links. */
   const publish = (onValid: (packedId: string) => void): void => {
-    setError('');
+    setProblem(undefined);
     const unsettled = lesson.steps.findIndex((one) => findUnsettledQuestion(draft, one));
-    if (unsettled >= 0) {
-      setSelected(unsettled);
-      return setError(`Step ${unsettled + 1}: first say whether it is still the same question.`);
-    }
-    publishDraft(lesson).then(onValid, (cause: unknown) => setError(errorText(cause)));
+    const text = `Step ${unsettled + 1}: first say whether it is still the same question.`;
+    if (unsettled >= 0) return showProblem({ text, step: unsettled, field: { label: 'Question' } });
+    publishDraft(lesson).then(onValid, (cause: unknown) => showProblem(describeProblem(errorText(cause))));
   };
+  /** Publishes a version that students may get. */
   const give = (deliver: (packedId: string) => void): void =>
     publish((packedId) => {
       handOut(lesson);
@@ -151,12 +159,12 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
           Play
         </button>
       </div>
-      {error && (
+      {problem && (
         <p className="lesson-error" role="alert">
-          {error}
+          {problem.text}
         </p>
       )}
-      <div className="lesson-editor-columns">
+      <div ref={form} className="lesson-editor-columns">
         <Outline id={id} lesson={lesson} selected={selected} onSelect={setSelected} />
         {step ? (
           <StepEditor
@@ -170,7 +178,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
                 earlier={earlier}
                 present={step.prediction}
                 onSettle={(isSame) => {
-                  setError('');
+                  setProblem(undefined);
                   settleQuestion(id, selected, isSame);
                 }}
               />

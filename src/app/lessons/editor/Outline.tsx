@@ -96,7 +96,7 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
         </option>
         {examples.map((example, index) => (
           <option key={example.id} value={index} disabled={!catalog || steps.length >= MAX_STEPS}>
-            {example.title}
+            {example.question}
           </option>
         ))}
       </SelectField>

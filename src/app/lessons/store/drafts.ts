@@ -2,7 +2,7 @@
 import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
-import { editorLink, encodeLessonFile, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
+import { editorLink, encodeLessonFile, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
 import { showNotice } from '../../common/store/notices.ts';
@@ -102,15 +102,23 @@ function continueLesson(id: string, original: Lesson): void {
   writeDraft(id, { lesson, handedOut: [first], sameQuestions: [] });
 }
 
+const contentOf = ({ id: _id, revision: _revision, models: _models, ...content }: Lesson): string =>
+  JSON.stringify(content);
+
 /**
  * The id of the draft that Edit opens. `address` is what opened the lesson. A lesson with no draft here may be someone
  * else's, so its draft is a new lesson. One without an id predates ids or is handwritten, and is continued.
  */
 export function draftForEditing(address: string, lesson: Lesson): string {
   const original = withFrozenIds(lesson);
-  const own = listDrafts().find(([, draft]) => draft.lesson.id === original.id);
   const isShared = address.startsWith(PACKED_PREFIX);
-  if (isShared && own && (own[1].lesson.revision ?? 0) >= (lesson.revision ?? 0)) return own[0];
+  const drafts = listDrafts().map(([id, draft]) => ({ ...draft, id }));
+  const own = isShared ? drafts.find((draft) => draft.lesson.id === original.id) : undefined;
+  // A file that was changed by hand still has its draft's revision, and gets a draft of its own.
+  const isAhead = own && (own.lesson.revision ?? 0) > (lesson.revision ?? Infinity);
+  if (own && (isAhead || packLesson(own.lesson) === address)) return own.id;
+  const untouched = drafts.find((draft) => contentOf(draft.lesson) === contentOf(original));
+  if (untouched) return untouched.id;
   const id = createDraft(original);
   if (!isShared) return id;
   if (own ?? lesson.id === undefined) continueLesson(id, lesson);
