@@ -1,11 +1,11 @@
-/** Sixty result files for each built-in lesson with a challenge, from choosing them until all are verified. */
+/** A class's result files for each built-in lesson with a challenge, from choosing them until all are verified. */
 import { readFileSync } from 'node:fs';
 import '../../../helpers/registerTypeScript.mjs';
 import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const { builtInLessons } = await import('../../../../src/teaching/lessons/library/index.ts');
 
-const STUDENTS = 60;
+const STUDENTS = 300;
 
 /**
  * The lesson's own solution. An unused setting makes every student's differ, so that no two share a run.
@@ -44,6 +44,6 @@ await withBrowser(async (bench) => {
   printRow(
     `Page: ${STUDENTS} result files with different solutions, verified`,
     `median ${median.seconds.toFixed(1)} s, slowest ${slowest.seconds.toFixed(1)} s (${slowest.id})`,
-    '≤ 10 s',
+    '≤ 50 s',
   );
 });
