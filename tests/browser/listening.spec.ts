@@ -55,6 +55,7 @@ test('a challenge’s verdict is one announcement, and stands in no other live r
   await expect
     .poll(heard)
     .toContainEqual(expect.stringMatching(/^Not solved yet\. Coverage: \d+%\. Goal: at least 99%\./));
+  await playground.click('Check');
   await playground.click('Show a solution');
   const solved = async () => (await heard()).filter((text) => text.startsWith('Solved. Late rounds'));
   await expect.poll(solved).toHaveLength(1);

@@ -100,8 +100,13 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   await page.locator('input[type=file]').setInputFiles(await download.path());
   const row = page.getByRole('row').filter({ hasText: 'Student 1' });
   await expect(row).toContainText('Not verified');
-  await lab.button('Verify 1 solution').click();
-  await expect(row).toContainText('Solved', { timeout: 60_000 });
+  await expect(lab.button('Verify 1 solution')).toBeVisible();
+  const [gradebook] = await Promise.all([
+    page.waitForEvent('download', { timeout: 60_000 }),
+    lab.button('Download CSV').click(),
+  ]);
+  expect(readFileSync(await gradebook.path(), 'utf8')).toContain('\nStudent 1,0,1,');
+  await expect(row).toContainText('Solved');
 });
 
 test('a system without code says so, and offers the starters', { tag: '@all' }, async ({ lab, page }) => {

@@ -77,9 +77,10 @@ export function ExercisePanel({
 
   // The report of the last check counts only while the program is unchanged.
   const result = checked?.source === source ? checked.report : null;
-  if (result && !hasTried) setTried(true);
   const hasSkippedToEnd = useSkipToEnd(controller, Boolean(result?.passed), document.view.duration);
   const starter = programsOf(document.scenario)[0].source;
+  // The step's text asks for a check of the starter, which is not yet a try.
+  if (result && source !== starter && !hasTried) setTried(true);
   const isOwn = source !== starter && source !== exercise.solution;
   const wasOwnReplaced = replaced !== null && replaced !== starter;
   const canGoBack = !isOwn && wasOwnReplaced && replaced !== source;

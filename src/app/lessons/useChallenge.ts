@@ -18,6 +18,7 @@ export interface ChallengeState {
   /** Absent before the first check, and once the run has changed. */
   result?: ChallengeResult;
   isChecking: boolean;
+  /** Whether the learner has checked a change of their own, or has checked twice. */
   hasTried: boolean;
   check(challenge: Challenge): void;
   /** Shows and checks a solution that the learner found earlier. */
@@ -72,6 +73,9 @@ export function useChallenge(
 ): ChallengeState {
   const [checked, setChecked] = useState<{ run: RunSpec; result: ChallengeResult }>();
   const [isChecking, setChecking] = useState(false);
+  // A step's text may ask for one check of the unchanged run, which is not yet a try.
+  const [checks, setChecks] = useState(0);
+  const [hasCheckedChange, setCheckedChange] = useState(false);
   const request = useRef<AbortController>(null);
   const document = useStore(controller.store, (state) => state.document);
   // A check outlives its step, so that the attempt is recorded, but must then leave the screen alone.
@@ -141,6 +145,8 @@ export function useChallenge(
       step.controls && (await runAdjustments(challenge, start, set, controller.state.catalog));
     const changes = changesOf(step, start, attempt, adjustments);
     await evaluate(challenge, applyChanges(step, start, changes, adjustments), changes);
+    setChecks((count) => count + 1);
+    if (Object.keys(changes.set).length + changes.actions.length > 0) setCheckedChange(true);
   }
 
   function check(challenge: Challenge): void {
@@ -162,7 +168,7 @@ export function useChallenge(
   return {
     result: isCurrent && !isChecking ? checked.result : undefined,
     isChecking,
-    hasTried: checked !== undefined,
+    hasTried: hasCheckedChange || checks > 1,
     check,
     restore: (challenge, run) => void evaluate(challenge, attemptOf(start, run)),
     showSolution,

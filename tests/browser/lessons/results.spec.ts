@@ -9,6 +9,9 @@ test('a student hands in a file, and the lecturer verifies it', async ({ app, la
   await app.group('Prediction').getByRole('button').first().click();
   await lab.open('lessons/student.gossip/5');
   await app.check('Not solved yet.');
+  await expect(app.button('Check')).toBeVisible();
+  await expect(app.button('Show a solution')).toBeHidden();
+  await app.press('Check');
   await app.press('Show a solution');
   await expect(app.group('Challenge')).toContainText('Solved.');
   await app.check('Solved.');
@@ -19,8 +22,8 @@ test('a student hands in a file, and the lecturer verifies it', async ({ app, la
   await app.input('Your name').fill(NAME);
   const text = readFileSync(await app.save('Download result file'), 'utf8');
   const own = JSON.parse(text);
-  const forged = { ...own, name: 'Student 2' };
-  forged.steps = own.steps.with(4, { isSolved: true, solution: { set: { agents: 2 }, actions: [] } });
+  const forged = { ...own, name: 'Student 2', start: undefined };
+  forged.steps = own.steps.with(4, { ...own.steps[4], solution: { set: { agents: 2 }, actions: [] } });
 
   await lab.open('lessons');
   await page.getByRole('link', { name: 'Class results' }).click();

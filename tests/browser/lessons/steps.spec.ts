@@ -53,6 +53,8 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
   if (challenge) {
     await app.press('Check');
     await waitForText(page, 'Not solved yet.');
+    await expect(app.button('Check')).toBeVisible();
+    await app.press('Check');
     await app.press('Show a solution');
     await waitForText(page, 'Solved.');
     expect(await page.getByText('Simulating up to').count(), title).toBe(0);

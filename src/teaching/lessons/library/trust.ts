@@ -118,6 +118,7 @@ export const trust: BuiltInLesson = {
         text: 'Ten agents vote on answers. Two are dishonest, and agree on wrong ones. Honest agents make mistakes too. An answer key grades each result, and moves its author’s trust score, which starts at 0.5.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.2 } },
+          label: 'Ten voters',
           views: ['environment', 'network'],
           controls: ['population.dishonest'],
           view: { time: 5, pace: 12, charts: undefined },
@@ -138,6 +139,7 @@ export const trust: BuiltInLesson = {
         text: 'Now four agents in ten are dishonest. Set “Trust threshold”, a percentage of the mean score, to quarantine them without shutting out much good work.',
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
+          label: 'Ten voters',
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
           view: {
