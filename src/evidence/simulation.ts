@@ -5,6 +5,7 @@ import type { World } from '../engine/kernel/world.ts';
 import { openWorld } from '../engine/open.ts';
 import type { Command } from '../engine/contract/command.ts';
 import { plainScenario } from '../engine/contract/demo.ts';
+import type { JsonObject } from '../engine/contract/values.ts';
 
 /** An environment that creates one update to spread. Cases that need no workload use it too. */
 export const singleUpdate = { id: 'facts', limit: 1 } as const;
@@ -40,6 +41,12 @@ export function runToVerdict(scenario: unknown): World {
 
 export const finalMetric = (scenario: unknown, metric: FullName): number =>
   metricValues(runToVerdict(scenario))[metric];
+
+/** A metric at the end of a run, with what the page needs to show the same figure. */
+export function readAtVerdict(scenario: JsonObject, metric: FullName) {
+  const world = runToVerdict(scenario);
+  return { value: metricValues(world)[metric], scenario, readout: { metric, seconds: Math.ceil(world.now) } };
+}
 
 /**
  * Advances until the learners have taken `steps` steps in all. They step once per second from time 0, so this stops

@@ -1,3 +1,4 @@
+import type { FullName } from '../engine/contract/metric.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { JsonObject } from '../engine/contract/values.ts';
 
@@ -58,6 +59,8 @@ export interface Outcome {
   criteria?: readonly string[];
   /** One of the simulated runs, which the page can open. */
   scenario?: Scenario | JsonObject;
+  /** Present if that run's figure is one of its metrics, read after this many simulated seconds. */
+  readout?: { metric: FullName; seconds: number };
   /** How the source was interpreted, or why the value differs. */
   reading?: string;
 }

@@ -6,6 +6,7 @@ import {
   type EvidenceRow,
   describeSetup,
   describeVerdict,
+  documentOfRow,
   familyLabels,
   formatFigure,
   formatResult,
@@ -56,7 +57,7 @@ function Details({ row, hasParts }: { row: EvidenceRow; hasParts: boolean }): Re
           <button
             type="button"
             className="link"
-            onClick={() => navigate(encodeLink({ scenario, commands: [], pinned: [], view: {} }))}
+            onClick={() => navigate(encodeLink(documentOfRow(row, scenario)))}
           >
             Open the scenario in the Playground
           </button>

@@ -16,6 +16,7 @@ import {
   summarizeRuns,
   type ServiceSetup,
   serviceScenario,
+  shownRun,
   measureService,
   measureReplicates,
   WARM_UP,
@@ -70,7 +71,7 @@ function openSystemCase(testCase: Case, { reps, seed }: Effort): Outcome | null 
   const replicates = testCase.tol.type === 'stat' ? Math.max(REPLICATES, reps) : REPLICATES;
   const end = secondsToComplete(completionsFor(testCase), parseArrivalRate(testCase.scenario));
   const runs = measureReplicates(setup, seed, replicates, end * WARM_UP, end);
-  return { ...summarizeRuns(runs, ...measurements), scenario: serviceScenario(setup, seed) };
+  return { ...summarizeRuns(runs, ...measurements), ...shownRun(setup, seed, end, measurements[0]) };
 }
 
 /** The length of one replicate, which a case can state as "one replication = 20000 customers". */
@@ -99,7 +100,7 @@ function erlangCase({ scenario: fields, metric }: Case, { seed }: Effort): Outco
     value: isLoss ? erlangB(servers, offered) : erlangC(servers, offered),
     reps: 1,
     engine: { value, reps, se },
-    scenario: serviceScenario(setup, seed),
+    ...shownRun(setup, seed, end, isLoss ? 'lostShare' : 'waitedShare'),
   };
 }
 
@@ -127,7 +128,7 @@ function shortestQueueCase({ scenario: fields, id, metric }: Case, { reps, seed 
   const end = numberIn(textOf(fields.run), 'T') || SUPERMARKET_SECONDS;
   const warmUp = numberIn(textOf(fields.run), 'first') || end * WARM_UP;
   const runs = measureReplicates(setup, seed, reps, warmUp, end);
-  return { ...summarizeRuns(runs, 'sojourn'), scenario: serviceScenario(setup, seed) };
+  return { ...summarizeRuns(runs, 'sojourn'), ...shownRun(setup, seed, end, 'sojourn') };
 }
 
 /** The relative error of Little's law, L = λW. It is exact between two empty states, so the run ends in one. */
@@ -168,7 +169,7 @@ function closedNetworkCase(fields: JsonObject, { seed }: Effort): Outcome {
   const runs = measureReplicates(setup, seed, REPLICATES, end * WARM_UP, end);
   return {
     ...summarizeRuns(runs, 'throughput', 'sojourn'),
-    scenario: serviceScenario(setup, seed),
+    ...shownRun(setup, seed, end, 'throughput'),
     reading:
       'Each hop between stations takes the minimum network latency of 0.1 ms, which adds 0.2 ms to the response time.',
   };
@@ -214,7 +215,7 @@ function retryCase(fields: JsonObject, { seed }: Effort): Outcome {
   const runs = measureReplicates(setup, seed, REPLICATES, 0, end);
   const outcome = summarizeRuns(runs, 'attempts', 'lostShare');
   const [attempts, lost] = outcome.value as number[];
-  return { ...outcome, value: [attempts, 1 - lost], scenario: serviceScenario(setup, seed) };
+  return { ...outcome, value: [attempts, 1 - lost], ...shownRun(setup, seed, end, 'attempts') };
 }
 
 /** Calls to the bottom service per client request, when it always fails and every layer retries. */

@@ -1,5 +1,6 @@
 // Simulates a queueing system as services that answer requests, for the cases on queues and reliability.
 
+import type { FullName } from '../../engine/contract/metric.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import type { DeploymentState } from '../../engine/modules/architectures/services/state.ts';
 import { percentile } from '../../engine/modules/environments/workloads/requests/percentiles.ts';
@@ -54,6 +55,25 @@ export const serviceScenario = (
   environment: { id: 'requests', ...environment },
   architecture,
 });
+
+/** The engine's metrics that match these measurements, apart from the warm-up. */
+const METRICS: Partial<Record<keyof ServiceMeasurement, FullName>> = {
+  throughput: 'environment.throughput',
+  sojourn: 'environment.sojourn',
+  p99: 'environment.p99',
+  wait: 'architecture.wait',
+  waitedShare: 'architecture.waited',
+  attempts: 'architecture.attempts',
+};
+
+/** The first replicate, for the page to open and read at the same time. */
+export function shownRun(setup: ServiceSetup, seed: number, seconds: number, key: keyof ServiceMeasurement) {
+  const metric = METRICS[key];
+  return {
+    scenario: serviceScenario(setup, seed),
+    readout: metric && { metric, seconds: Math.round(seconds) },
+  };
+}
 
 /** Runs a scenario and measures it between two simulated times. */
 export function measureService(

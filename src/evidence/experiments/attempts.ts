@@ -1,7 +1,7 @@
 /** The model of repeated attempts against the recorded votes, cascades and debates of real LLMs. */
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { presets } from '../../engine/modules/environments/workloads/attempts/presets.ts';
-import { defaultScenario, finalMetric } from '../simulation.ts';
+import { defaultScenario, readAtVerdict } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const TASKS = 10_000;
@@ -15,7 +15,7 @@ const scenarioOf = (agents: number, environment: JsonObject, strategy: string, s
   architecture: { id: 'sampling', strategy },
 });
 
-const measureSuccess = (scenario: JsonObject): number => finalMetric(scenario, 'environment.success');
+const measureSuccess = (scenario: JsonObject) => readAtVerdict(scenario, 'environment.success');
 
 const RECORDS: Record<string, string> = {
   gpqa: 'Best-of-Infinity, recorded attempts on GPQA (jkomiyama/BoInf-code-publish)',
@@ -42,7 +42,7 @@ const voteCases = Object.entries(presets).flatMap(([preset, { sizes, ...models }
           const scenario = scenarioOf(voters, { preset, model }, 'vote', seed);
           const reading =
             'The preset’s numbers come from single attempts and pairs in the same records, not from votes.';
-          return { value: measureSuccess(scenario), reps: TASKS, scenario, reading };
+          return { ...measureSuccess(scenario), reps: TASKS, reading };
         },
       },
     ];
@@ -65,7 +65,7 @@ const cascadeCases = Object.entries(CASCADES).map(
       const scenario = scenarioOf(3, { preset }, 'cascade', seed);
       const reading =
         'The reference replays the cascade on the recorded attempts, which were made separately.';
-      return { value: measureSuccess(scenario), reps: TASKS, scenario, reading };
+      return { ...measureSuccess(scenario), reps: TASKS, reading };
     },
   }),
 );
@@ -93,7 +93,7 @@ const debateCases = DEBATES.map(
         scenarioOf(agents, { preset: 'mmlu' }, strategy, seed),
       );
       return {
-        value: measureSuccess(debate) - measureSuccess(vote),
+        value: measureSuccess(debate).value - measureSuccess(vote).value,
         reps: TASKS,
         scenario: debate,
         reading: `The recorded vote went from ${before}% to ${after}%. The persuasiveness of a correct answer was fitted to these four debates, so this is no independent test.`,

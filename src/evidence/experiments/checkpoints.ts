@@ -1,4 +1,4 @@
-import { CLOSED_LOOP, defaultScenario, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, readAtVerdict, PARALLEL_STEPS } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const TASKS = 4000;
@@ -45,7 +45,7 @@ const checkpointExperiment = (everySeconds: number): Experiment => {
         faults: [{ id: 'crash', betweenSeconds: MTBF, lastsSeconds: 0.001 }],
         remedies: [{ id: 'checkpoints', everySeconds, saveSeconds: SAVE }],
       };
-      return { value: finalMetric(scenario, 'environment.seconds'), reps: TASKS, scenario };
+      return { ...readAtVerdict(scenario, 'environment.seconds'), reps: TASKS };
     },
   };
 };

@@ -1,4 +1,5 @@
 /** Losses at handoffs against real LLM agents: relays that rewrite a document, and coding teams that share files. */
+import type { FullName } from '../../engine/contract/metric.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import {
   RECORDED_REWRITES,
@@ -6,7 +7,7 @@ import {
   type RelayLoss,
   relayModels,
 } from '../../engine/modules/architectures/teams/relayModels.ts';
-import { CLOSED_LOOP, defaultScenario, finalMetric } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, readAtVerdict } from '../simulation.ts';
 import type { Experiment } from '../types.ts';
 
 const ITEMS = 10_000;
@@ -31,7 +32,11 @@ const scenarioOf = (
   architecture: { budget: 100_000, tests: false, ...architecture },
 });
 
-const measureSuccess = (scenario: JsonObject): number => finalMetric(scenario, 'environment.allRight');
+/** One value for each scenario. The page opens the last. */
+function measureAll(scenarios: readonly JsonObject[], metric: FullName) {
+  const runs = scenarios.map((scenario) => readAtVerdict(scenario, metric));
+  return { ...runs.at(-1), value: runs.map(({ value }) => value) };
+}
 
 /**
  * A case tests a prediction, so it may only use a fit to the first six rewrites. These models' presets were fitted to
@@ -60,9 +65,8 @@ const relayCases = Object.entries(relayModels).map(
         scenarioOf(rewrites + 1, { shape: 'relay', limit: ITEMS }, architecture, seed),
       );
       return {
-        value: scenarios.map(measureSuccess),
+        ...measureAll(scenarios, 'architecture.intact'),
         reps: ITEMS,
-        scenario: scenarios.at(-1),
         reading:
           'A prediction from the first six edits only. Such fits tend to predict too much loss for the last edits.',
       };
@@ -118,9 +122,8 @@ const codingCases = CODING_TEAMS.map(
         scenarioOf(agents, environment, { id: 'decentralized' }, seed),
       );
       return {
-        value: scenarios.map(measureSuccess),
+        ...measureAll(scenarios, 'environment.allRight'),
         reps: CODING_TASKS,
-        scenario: scenarios.at(-1),
         reading:
           'A Decentralized team with the default losses at handoffs, and no other errors. The real agents wrote their steps side by side and could ask each other, which the model lacks. Its defaults do not describe such teams.',
       };

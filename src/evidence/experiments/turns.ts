@@ -2,7 +2,7 @@ import type { FullName } from '../../engine/contract/metric.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import { log } from '../../engine/math/index.ts';
 import { meanQueueWait } from '../theory/erlang.ts';
-import { CLOSED_LOOP, defaultScenario, finalMetric, PARALLEL_STEPS } from '../simulation.ts';
+import { CLOSED_LOOP, defaultScenario, readAtVerdict, PARALLEL_STEPS } from '../simulation.ts';
 import type { Outcome, Experiment } from '../types.ts';
 import { meanTolerance, proportionTolerance } from '../summary.ts';
 
@@ -53,7 +53,8 @@ const teamScenario = (seed: number, { agents, accuracy, environment, architectur
 /** Runs all tasks and reads a metric. The success rate is converted from percent to a fraction. */
 function measure(scenario: JsonObject, metric: FullName, reading: string, reps = TASKS): Outcome {
   const factor = metric === 'environment.allRight' ? 0.01 : 1;
-  return { value: finalMetric(scenario, metric) * factor, reps, scenario, reading };
+  const run = readAtVerdict(scenario, metric);
+  return { ...run, value: run.value * factor, reps, reading };
 }
 
 const STEP_ACCURACY = 0.7;

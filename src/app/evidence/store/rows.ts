@@ -2,9 +2,11 @@
  * The rows of the Evidence page, which compare simulated results with published ones: their wording, order and
  * search.
  */
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Criterion } from '../../../evidence/judge.ts';
 import type { originLabels } from '../../../evidence/originLabels.ts';
+import type { Outcome } from '../../../evidence/types.ts';
 
 /** One comparison of the engine with a reference, as `npm run evidence -- --rows` writes it. */
 export interface EvidenceRow {
@@ -17,7 +19,9 @@ export interface EvidenceRow {
   parameters: Readonly<Record<string, unknown>>;
   expected: unknown;
   /** `se` is the standard error. `reading` says how the source was interpreted, or why the result differs. */
-  ours?: { value: unknown; se?: number; reading?: string; criteria?: string[]; scenario?: Scenario } | null;
+  ours?:
+    | (Pick<Outcome, 'se' | 'reading' | 'criteria' | 'readout'> & { value: unknown; scenario?: Scenario })
+    | null;
   verdict: keyof typeof verdictLabels;
   criterion?: Criterion;
   note: string;
@@ -147,6 +151,20 @@ export function describeSetup({ parameters }: EvidenceRow): string {
 /** The computed value, with its 95% confidence interval if it is a mean over runs. */
 export const formatResult = ({ ours }: EvidenceRow): string =>
   formatFigure(ours?.value) + (ours?.se ? ` ± ${Number((1.96 * ours.se).toPrecision(2))}` : '');
+
+/**
+ * One of a row's runs, for the Playground. Its headline gives the row's metric as the row has read it. If no metric
+ * holds the row's figure, there is no curve, since that would answer another question.
+ */
+export function documentOfRow({ id, ours }: EvidenceRow, scenario: Scenario): PlaygroundDocument {
+  const opened = { scenario, commands: [], pinned: [] };
+  const about = `One of the runs behind the case ${id} in Evidence.`;
+  if (!ours?.readout) return { ...opened, view: { about, scaling: { tile: false } } };
+  const { metric, seconds } = ours.readout;
+  const { agents } = scenario;
+  const scaling = { measure: metric, seconds, seeds: 1, against: 'agents', from: agents, to: agents };
+  return { ...opened, view: { about, charts: [metric], scaling } };
+}
 
 export function matchesQuery(row: EvidenceRow, query: string): boolean {
   const text = [row.id, metricName(row), row.source, familyLabels[row.family], formatFigure(row.parameters)]
