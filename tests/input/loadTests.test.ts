@@ -19,7 +19,9 @@ describe('a total', () => {
   });
 
   it('is said to be missing if only the share was measured', () => {
-    expect(read('users,tok/s per user\n1,40\n2,36\n4,31').warnings.join()).toContain('not the total');
+    const shares = 'users,tok/s per user\n1,40\n2,36\n4,31';
+    expect(read(shares).curves).toEqual([': 1,40 2,72 4,124']);
+    expect(read(shares, { y: 'tok/s per user' }).warnings.join()).toContain('not the total');
   });
 
   it('is not the speed of one request', () => {

@@ -3,7 +3,7 @@ import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { fitScaling } from '../../src/analysis/statistics/scaling/fit.ts';
 import { kindFromName } from '../../src/input/measurements/names.ts';
-import { readMeasurements } from '../../src/input/measurements/read.ts';
+import { looksLikeMeasurements, readMeasurements } from '../../src/input/measurements/read.ts';
 import { groupsOf } from '../../src/input/measurements/table.ts';
 import { read } from './measurementHelpers.ts';
 
@@ -38,12 +38,10 @@ describe('the statistics output', () => {
     expect(summarize(text)).toMatchObject({ runs: 15, alpha });
   });
 
-  it('has only the slowest runs at the end of a series', () => {
+  it('is refused if a series ends with only the slowest runs', () => {
     const text = statistics(SIZES.flatMap((n) => [0, steps(n)].map((step) => [n, step, step])));
-    expect(summarize(text)).toMatchObject({
-      runs: 5,
-      said: expect.stringContaining('only its slowest runs'),
-    });
+    expect(() => summarize(text)).toThrow('only its slowest runs');
+    expect(looksLikeMeasurements(text)).toBe(true);
   });
 });
 

@@ -73,9 +73,11 @@ function findRunsInStatistics(bySetting: TextRow[][], clock: number): Runs {
   const firstSteps = listSteps(min);
   if (firstSteps.size > 1 && !firstSteps.has(0))
     return { runs: bySetting.flat().map((row) => [row]), warnings: [] };
-  const warning =
-    'At the last step of a setting, the statistics output has only its slowest runs. To fit all runs, use the table output.';
-  return { runs: bySetting, warnings: listSteps(max).size > 1 ? [warning] : [] };
+  if (listSteps(max).size > 1)
+    throw new RangeError(
+      'at the last step of a setting, the statistics output has only its slowest runs; expected the table output',
+    );
+  return { runs: bySetting, warnings: [] };
 }
 
 /** The runs that count. `groups` are the rows of each run, or of each setting in the statistics output. */
@@ -111,10 +113,11 @@ export const behaviorSpace: Tool = {
       : [names.indexOf(RUN)];
     const table = { names, rows, roles, delimiter, warnings: [] };
     const groups = groupRows(rows, keys);
-    const { runs, warnings } = findRuns(table, groups, clock, isSpreadsheet);
-    const kept = needsAllRows(table, groups, given, [clock])
-      ? table
-      : keepLastSteps({ ...table, warnings }, runs, clock, given);
+    const keepResults = (): CellTable => {
+      const { runs, warnings } = findRuns(table, groups, clock, isSpreadsheet);
+      return keepLastSteps({ ...table, warnings }, runs, clock, given);
+    };
+    const kept = needsAllRows(table, groups, given, [clock]) ? table : keepResults();
     return withoutColumns(kept, (name) => name === RUN && !isGiven(name, given));
   },
 };

@@ -1,13 +1,15 @@
 /**
- * Reads a table in which larger teams were given more tasks. Its times are not those of one job, so they cannot be
- * compared as they stand, but the tasks per second can.
+ * Finds the rate of all agents together, where a table gives it only indirectly: as the times of larger teams that were
+ * given more tasks, or as one user's share. Fitted as they stand, both would make more agents look harmful.
  */
 import { extent, mean } from 'd3';
 import { quote } from '../report.ts';
 import { conversionFactor } from '../tables/quantity.ts';
 import type { Choice } from './choose.ts';
 import {
+  AGENT_COUNT_NAME_SCORE,
   countsWork,
+  isPerAgentName,
   endsInAgentsName,
   isLabelName,
   isOverheadName,
@@ -42,18 +44,31 @@ function measureGrowth(table: MeasurementTable, reading: Reading): { size: numbe
   return { size: largest / smallest, value: meanAt(largest) / meanAt(smallest) };
 }
 
-/** Adds the column `name`, with the `work` of each row over its `time`. A time without a unit is taken as seconds. */
-function withRateColumn(table: MeasurementTable, name: string, work: string, time: string): MeasurementTable {
-  const toSeconds = conversionFactor(detailOf(table, time).unit ?? 's', 's') || 1;
-  const [counts, times] = [valuesOf(table, work), valuesOf(table, time)];
-  const rateAt = (row: number): number | null =>
-    counts[row] === null || !times[row] ? null : counts[row] / (times[row] * toSeconds);
+type RateChoice = Choice & { table: MeasurementTable };
+
+/** Adds a column of rates, and chooses it in place of the guessed value for this `reason`. */
+function chooseRate(
+  table: MeasurementTable,
+  { reading, ambiguities }: Choice,
+  { name, rateAt }: { name: string; rateAt: (row: number) => number },
+  reason: string,
+): RateChoice {
   return {
-    columns: [...table.columns, name],
-    rows: table.rows.map((cells, row) => [...cells, rateAt(row)]),
-    details: [...table.columns.map((column) => detailOf(table, column)), { kind: 'rate' }],
+    table: {
+      columns: [...table.columns, name],
+      rows: table.rows.map((cells, row) => [...cells, Number.isFinite(rateAt(row)) ? rateAt(row) : null]),
+      details: [...table.columns.map((column) => detailOf(table, column)), { kind: 'rate' }],
+    },
+    reading: { ...reading, y: name, kind: 'rate' },
+    ambiguities: [
+      ...ambiguities.filter(({ option }) => option === 'x' || option === 'group'),
+      { option: 'y', reason, alternatives: [reading.y] },
+    ],
   };
 }
+
+const numbersIn = (table: MeasurementTable, name: string): number[] =>
+  valuesOf(table, name).map((value) => value ?? NaN);
 
 /**
  * The column that counts the work, if more of it was done at larger sizes. Throws a RangeError if a column of unknown
@@ -82,24 +97,39 @@ function findGrowingWork(table: MeasurementTable, reading: Reading): string | un
   );
 }
 
-/** If a guessed time stands beside a growing count of tasks, the table and the reading with the tasks per second. */
-export function readAsTaskRate(
-  table: MeasurementTable,
-  { reading, ambiguities }: Choice,
-): (Choice & { table: MeasurementTable }) | undefined {
+function readAsTaskRate(table: MeasurementTable, choice: Choice): RateChoice | undefined {
+  const { reading } = choice;
   const { x, y, kind } = reading;
   if (kind !== 'time' || detailOf(table, y).role || detailOf(table, y).kind || isPerItemName(y))
     return undefined;
   const work = findGrowingWork(table, reading);
   const rate = `${work} per second`;
   if (work === undefined || table.columns.includes(rate)) return undefined;
-  const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.`;
-  return {
-    table: withRateColumn(table, rate, work, y),
-    reading: { ...reading, y: rate, kind: 'rate' },
-    ambiguities: [
-      ...ambiguities.filter(({ option }) => option === 'x' || option === 'group'),
-      { option: 'y', reason, alternatives: [y] },
-    ],
-  };
+  const assumption = detailOf(table, y).unit
+    ? ''
+    : ` The time was read as seconds; if it is not, name it as in ${quote(`${y} (min)`)}.`;
+  const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.${assumption}`;
+  const toSeconds = conversionFactor(detailOf(table, y).unit ?? 's', 's') || 1;
+  const [counts, times] = [numbersIn(table, work), numbersIn(table, y)];
+  return chooseRate(
+    table,
+    choice,
+    { name: rate, rateAt: (row) => counts[row] / (times[row] * toSeconds) },
+    reason,
+  );
+}
+
+/** A guessed value may hide what all agents achieve together. If so, the table and the reading with that rate. */
+export function readAsTotalRate(table: MeasurementTable, choice: Choice): RateChoice | undefined {
+  const { x, y, kind } = choice.reading;
+  if (kind !== 'rate' || !isPerAgentName(y) || sizeNameScore(x) < AGENT_COUNT_NAME_SCORE)
+    return readAsTaskRate(table, choice);
+  const [sizes, shares] = [numbersIn(table, x), numbersIn(table, y)];
+  const total = { name: `${y} × ${x}`, rateAt: (row: number) => sizes[row] * shares[row] };
+  return chooseRate(
+    table,
+    choice,
+    total,
+    `${quote(y)} is named like one user’s share, so the total was fitted.`,
+  );
 }
