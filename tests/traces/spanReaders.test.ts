@@ -97,7 +97,11 @@ describe('counting', () => {
       costDollars: null,
       cacheShare: null,
     });
-    expect(readSpans(streamed, span('2', 1, 2, call())).warnings).toContain('missing from the totals: 1');
+    expect(readSpans(streamed, span('2', 1, 2, call()))).toMatchObject({
+      warnings: expect.stringContaining('missing from the totals: 1'),
+      totals: { outputIsLowerBound: true },
+      overall: { tokens: null },
+    });
   });
 
   it('infers a handoff to a sibling that runs during a tool call', () => {

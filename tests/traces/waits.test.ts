@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { listPrice } from '../../src/traces/analysis/priceTable.ts';
 import { replayTrace } from '../../src/node/package/replay.ts';
 import { agent, call, iso, lines, read, request, span, tool } from './fixtures.ts';
 import { measureDoubling } from './properties.ts';
@@ -275,4 +276,9 @@ it.each([
     codex(1, { type: 'token_count', info: { total_token_usage: { output_tokens: 1000 } } }, 'event_msg'),
   );
   expect(read(log).totals.cost.dollars).toBeCloseTo(dollars, 6);
+});
+
+it('gives no cost for a tier that the price list lacks', () => {
+  const query = { model: 'claude-sonnet-4-5' };
+  expect([listPrice(query)?.output, listPrice({ ...query, tier: 'fast' })]).toEqual([15, undefined]);
 });

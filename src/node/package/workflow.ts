@@ -131,28 +131,30 @@ export function learnWithDocument(
   checkWidth(learned, overrides.width);
   const { widths, recorded } = learned;
   const settings = resolveSettings(learned, overrides);
-  const setsLimit = Boolean(
-    overrides.concurrency || overrides.tokensPerMinute || overrides.requestsPerMinute,
+  // A limit that the recorded runs had too is already part of their times.
+  const limitWarnings = learned.limitWarnings.filter(({ limits }) =>
+    limits.some((key) => overrides[key] && (key !== 'concurrency' || overrides[key] !== learned.concurrency)),
   );
+  const missesTime = learned.missesTime || limitWarnings.length > 0;
   const plan = planWorkflow(learned.workflow);
   checkSize(plan, settings.width);
   // A prediction needs every parameter of the workflow environment, and the settings are only some of them.
   const allParams = { ...defaultsOf(params), ...serverValues(learned.server), ...settings };
   const nodePrices = priceNodes(learned, createPricing(prices, modelPrices));
   const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, nodePrices), settings);
-  const p95Reason = explainPercentile(learned, allParams);
+  const p95Reason = missesTime ? undefined : explainPercentile(learned, allParams);
   const report: WorkflowReport = {
     runs: recorded.length,
     widths,
     settings: { ...settings, ...(learned.work && { work: learned.work }) },
     nodes: describeNodes(learned.workflow),
     ...(learned.server && { server: learned.server }),
-    prediction: predictWorkflow(pilot, learned, nodePrices, allParams),
+    prediction: predictWorkflow(pilot, { ...learned, missesTime }, nodePrices, allParams),
     ...(p95Reason && { p95Reason }),
     scenario: document.scenario,
     warnings: [
       ...learned.warnings,
-      ...(setsLimit ? learned.limitWarnings : []),
+      ...limitWarnings.map(({ text }) => text),
       ...warnOfExtrapolation(plan, allParams),
       ...nodePrices.warnings,
     ],

@@ -113,8 +113,12 @@ function findPrices(query: PriceQuery): ModelPrice | undefined {
   const timestamp = new Date(tier ? Math.max(time, tableTime) : time);
   // Evaluate the matched model's dated prices through a provider that holds only that model.
   const only = { ...match.provider, models: [{ ...match.model, match: { equals: match.model.id } }] };
-  const priceContext = tier ? { [tier === 'batch' ? 'processing' : 'service_tier']: tier } : undefined;
-  return calcPrice({}, match.model.id, { provider: only, timestamp, priceContext })?.model_price;
+  const pricesIn = (priceContext?: Record<string, string>): ModelPrice | undefined =>
+    calcPrice({}, match.model.id, { provider: only, timestamp, priceContext })?.model_price;
+  if (!tier) return pricesIn();
+  // The table answers with the standard prices for a tier that it lacks, although that may cost several times as much.
+  const prices = pricesIn({ [tier === 'batch' ? 'processing' : 'service_tier']: tier });
+  return JSON.stringify(prices) === JSON.stringify(pricesIn()) ? undefined : prices;
 }
 
 export function listPrice(query: PriceQuery): ListPrice | undefined {

@@ -78,15 +78,17 @@ export function summarizeTraces(
     price: { input: null, output: null, cacheRead: null, cacheWrite: null, ...prices },
     priceTable: PRICE_TABLE,
     ...report,
-    traces: rows.map(({ attributes: _attributes, graph: _graph, ...row }, index) => ({
-      ...withCost(row),
-      label: runs[index].label,
-      task: runs[index].task,
-      score: runs[index].score,
-      findings: listFindings(traces[index], timings[index]).map(({ spans, ...finding }) => ({
-        ...finding,
-        spanIds: spans.slice(0, MAX_SPAN_IDS).map((span) => traces[index].spans[span].id),
-      })),
-    })),
+    traces: rows.map(
+      ({ attributes: _attributes, graph: _graph, lacksUsage: _lacksUsage, ...row }, index) => ({
+        ...withCost(row),
+        label: runs[index].label,
+        task: runs[index].task,
+        score: runs[index].score,
+        findings: listFindings(traces[index], timings[index]).map(({ spans, ...finding }) => ({
+          ...finding,
+          spanIds: spans.slice(0, MAX_SPAN_IDS).map((span) => traces[index].spans[span].id),
+        })),
+      }),
+    ),
   };
 }

@@ -21,6 +21,7 @@ import {
   addCacheToInput,
   addUnlistedToOutput,
   dropRepeatedUsage,
+  findUncountedCalls,
   leaveOutEmbeddings,
   resolveCosts,
 } from './usage.ts';
@@ -55,12 +56,14 @@ export function buildTrace(
   // Count each call, token and dollar once.
   unwrapNestedCalls(tree);
   mergeTwinCalls(tree, byStart, agents.owners, warnings);
-  dropRepeatedUsage(spans, warnings);
+  dropRepeatedUsage(spans);
+  const uncounted = findUncountedCalls(spans);
+  warnings.count(
+    'Model calls whose token usage is not recorded and is missing from the totals',
+    uncounted.length,
+  );
   addUnlistedToOutput(spans, warnings);
   resolveCosts(spans, record.cost);
-  for (const { usage } of spans)
-    if (usage?.tier)
-      warnings.count(`Calls in the ${usage.tier} tier (standard prices apply where the table lacks it)`);
   if (origin !== null && !record.untimed) for (const span of spans) span.calledAt = origin + span.start;
   markUnrecordedTools(tree, warnings);
   // Find who did what, and how the work passed between them.
@@ -86,6 +89,9 @@ export function buildTrace(
     hasLinks,
     outcome: record.outcome ? asLabel(record.outcome) : null,
     failed: record.failed ?? endsInError(spans),
-    outputIsLowerBound: record.outputIsLowerBound ?? false,
+    // A call that failed is not billed.
+    outputIsLowerBound:
+      Boolean(record.outputIsLowerBound) ||
+      (spans.some(({ usage }) => usage) && uncounted.some(({ error }) => !error)),
   };
 }

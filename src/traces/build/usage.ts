@@ -50,7 +50,7 @@ export function leaveOutEmbeddings({ spans, records }: SpanTree, warnings: Warni
  * A model call always keeps its usage. Another span keeps it only as a stand-in for calls that recorded none: nothing
  * below it has usage, and it either has a model call below it or is an agent, whose calls may not be traced at all.
  */
-export function dropRepeatedUsage(spans: readonly Span[], warnings: Warnings): void {
+export function dropRepeatedUsage(spans: readonly Span[]): void {
   const usageBelow = new Uint8Array(spans.length);
   const callBelow = new Uint8Array(spans.length);
   for (let index = spans.length - 1; index >= 0; index--) {
@@ -62,17 +62,18 @@ export function dropRepeatedUsage(spans: readonly Span[], warnings: Warnings): v
     if (span.usage || usageBelow[index]) usageBelow[span.parent] = 1;
     if (span.kind === 'llm' || callBelow[index]) callBelow[span.parent] = 1;
   }
-  warnOfMissingUsage(spans, warnings);
 }
 
-/** A call needs no usage of its own if an agent or wrapper above it has kept one. */
-function warnOfMissingUsage(spans: readonly Span[], warnings: Warnings): void {
+/** Tokens are compared or predicted only if this share of the model calls records them. */
+export const MIN_USAGE_SHARE = 0.9;
+
+/** The model calls that the totals miss. A call needs no usage of its own if an agent or wrapper above it has kept one. */
+export function findUncountedCalls(spans: readonly Span[]): Span[] {
   const covered = new Uint8Array(spans.length);
-  for (const [index, { kind, usage, parent }] of spans.entries()) {
-    if ((usage && kind !== 'llm') || (parent >= 0 && covered[parent])) covered[index] = 1;
-    else if (kind === 'llm' && (!usage || usage.input === null || usage.output === null))
-      warnings.count('Model calls whose token usage is not recorded and is missing from the totals');
-  }
+  return spans.filter(({ kind, usage, parent }, index) => {
+    covered[index] = Number((usage && kind !== 'llm') || (parent >= 0 && covered[parent]));
+    return !covered[index] && kind === 'llm' && (!usage || usage.input === null || usage.output === null);
+  });
 }
 
 /** What lies below a span, or in the whole run. */

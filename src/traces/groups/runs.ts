@@ -2,6 +2,7 @@
 import { relativePaths } from '../../input/paths.ts';
 import { computeCost, computeOutputCost, type Pricing } from '../analysis/cost.ts';
 import { type TraceRow, traceRow } from '../analysis/totals.ts';
+import { findUncountedCalls, MIN_USAGE_SHARE } from '../build/usage.ts';
 import type { Trace } from '../model.ts';
 import { canonicalKey } from '../readers/attributes/collect.ts';
 import { addKnown } from '../usage.ts';
@@ -24,6 +25,8 @@ const TASK_KEY =
 /** A trace without its spans. */
 export interface RunRow extends TraceRow, Pick<Trace, 'attributes'> {
   graph: AgentGraph;
+  /** So many calls record no tokens that the run's totals cannot be compared with another's. */
+  lacksUsage: boolean;
 }
 
 export const SCORE_DIRECTIONS = ['higher', 'lower'] as const;
@@ -56,11 +59,12 @@ export interface Run {
   outputDollars: number | null;
 }
 
-export const runRow = (trace: Trace): RunRow => ({
-  ...traceRow(trace),
-  attributes: trace.attributes,
-  graph: agentGraph(trace),
-});
+export function runRow(trace: Trace): RunRow {
+  const row = traceRow(trace);
+  const uncounted = findUncountedCalls(trace.spans).filter(({ error }) => !error);
+  const lacksUsage = uncounted.length > (1 - MIN_USAGE_SHARE) * row.llmCalls;
+  return { ...row, attributes: trace.attributes, graph: agentGraph(trace), lacksUsage };
+}
 
 export const hasCalls = ({ llmCalls, toolCalls, inputTokens }: Omit<TraceRow, 'bill'>): boolean =>
   Boolean(llmCalls || toolCalls || inputTokens);
@@ -168,6 +172,7 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
     const task = taskKey === undefined ? undefined : attributeOf(attributes, taskKey);
     const folder = path && path.length > 1 ? path[0] : row.file?.split('/').at(-2);
     const name = task && !row.name.includes(task) ? `Task ${task}` : row.name;
+    const lacksCost = row.lacksUsage && row.bill.recordedDollars === null;
     return {
       row,
       attributes,
@@ -176,9 +181,9 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
       task: task ?? (taskKey ? null : taskFromPath(ownFile)),
       ...scoreRun(row, attributes, scoring),
       seconds: row.durationSeconds,
-      tokens: addKnown(row.inputTokens, row.outputTokens),
-      dollars: computeCost(row.bill, pricing).dollars,
-      outputDollars: computeOutputCost(row.bill, pricing),
+      tokens: row.lacksUsage ? null : addKnown(row.inputTokens, row.outputTokens),
+      dollars: lacksCost ? null : computeCost(row.bill, pricing).dollars,
+      outputDollars: lacksCost ? null : computeOutputCost(row.bill, pricing),
     };
   });
   makeLabelsUnique(runs);

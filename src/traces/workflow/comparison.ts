@@ -128,8 +128,11 @@ function describeMiss(
     : `use ${formatInteger(simulatedMean)} tokens on average, and the recorded ones ${formatInteger(recordedMean)}`;
 }
 
-/** At most one warning of a mean that is off, and one of a percentile far above every recorded run. */
-export function compareWithRecording(learned: Learned): string[] {
+/** The means that are off, at most one warning of those, and one of a percentile far above every recorded run. */
+export function compareWithRecording(learned: Learned): {
+  missed: Set<'seconds' | 'tokens'>;
+  warnings: string[];
+} {
   const { workflow, recorded } = learned;
   const plan = planWorkflow(workflow);
   const widestFirst = [...group(recorded, ({ width }) => width)].toSorted(([a], [b]) => b - a);
@@ -139,19 +142,22 @@ export function compareWithRecording(learned: Learned): string[] {
       width <= maxWidth(plan) && (index === 0 || recordedAtWidth.length >= MIN_RUNS_PER_WIDTH),
   );
   const slowest = max(recorded, ({ seconds }) => seconds) ?? 0;
+  const missed = new Set<'seconds' | 'tokens'>();
   let meanWarning: string | undefined;
   let tailWarning: string | undefined;
   for (const [width, recordedAtWidth] of thin(comparable, MAX_WIDTHS)) {
     const runs = simulateRuns(plan, settingsOf(learned, width));
     const place = widestFirst.length > 1 ? ` at width ${width}` : '';
-    const difference =
-      describeMiss('seconds', runs, recordedAtWidth) ?? describeMiss('tokens', runs, recordedAtWidth);
-    if (difference && recordedAtWidth.length >= MIN_RUNS_PER_WIDTH)
-      meanWarning ??= `Simulated runs${place} ${difference}. The workflow misses part of their structure, so its predictions are unreliable.`;
+    for (const key of ['seconds', 'tokens'] as const) {
+      const difference = describeMiss(key, runs, recordedAtWidth);
+      if (!difference || recordedAtWidth.length < MIN_RUNS_PER_WIDTH) continue;
+      missed.add(key);
+      meanWarning ??= `Simulated runs${place} ${difference}. The workflow misses part of their structure, so its simulation is unreliable.`;
+    }
     if (p95Of(runs) > FAR_ABOVE * slowest)
       tailWarning ??= `The 95th percentile${place} is far above the slowest of the ${recorded.length} recorded runs, ${formatDuration(slowest)}. It comes from simulated runs that combine slow parts of different recorded ones, chiefly where ${explainTail(plan, runs)}. More runs would show whether that happens.`;
   }
-  return [meanWarning, tailWarning].filter((warning) => warning !== undefined);
+  return { missed, warnings: [meanWarning, tailWarning].filter((warning) => warning !== undefined) };
 }
 
 /** Says where the time goes, if other settings than the recorded ones put the 95th percentile far above every run. */

@@ -26,10 +26,17 @@ const NOTABLE_SHARE = 0.1;
 /** Copies grow with the width if their mean does so by this share of the width's growth. */
 const MIN_GROWTH = 0.5;
 
+interface LimitWarning {
+  limits: readonly ('concurrency' | 'requestsPerMinute')[];
+  text: string;
+}
+
 export interface Doubts {
   warnings: string[];
-  /** These concern only a prediction under a provider's limits. */
-  limitWarnings: string[];
+  /** The workflow cannot give the time of these runs, at any setting. */
+  missesTime: boolean;
+  /** Why it cannot give their time under any of these `limits` of a provider. */
+  limitWarnings: LimitWarning[];
   /** Why no width outside the recorded ones can be predicted. */
   widthObstacle?: string;
   /** The runs seem to be of different systems, as in a comparison of groups. */
@@ -71,6 +78,11 @@ function isRace(visit: Visit, run: RecordedRun): boolean {
   return wereAborted || endedWithOnlyAnswer || outlastedRun || visitsOf(run).some(startsOnFirstAnswer);
 }
 
+function hasRace(observations: readonly Observation[], runs: readonly RecordedRun[]): boolean {
+  const fanned = observations.filter(({ visit }) => visit.copies.length > 1);
+  return holdsForMost(fanned, ({ visit, run }) => isRace(visit, runs[run]));
+}
+
 /** Whether some copy began only after another had finished. */
 function hasWaitingCopies({ copies }: Visit): boolean {
   const firstTries = copies.map(([first]) => first);
@@ -83,12 +95,11 @@ function hasWaitingCopies({ copies }: Visit): boolean {
 function describeNode(name: string, observations: readonly Observation[], pilot: Pilot): string[] {
   const { runs, wideNodes, concurrency } = pilot;
   const visits = observations.map(({ visit }) => visit);
-  const fanned = observations.filter(({ visit }) => visit.copies.length > 1);
   const waitShare = median(observations, ({ visit, run }) => visit.delay / lengthOf(runs[run])) ?? 0;
   const wait = formatDuration(median(visits, ({ delay }) => delay) ?? 0);
   return [
-    holdsForMost(fanned, ({ visit, run }) => isRace(visit, runs[run])) &&
-      `Runs went on before all copies of ${name} had finished, as when the first answer wins. A workflow cannot express that, so the predicted time is unreliable.`,
+    hasRace(observations, runs) &&
+      `Runs went on before all copies of ${name} had finished, as when the first answer wins. A workflow cannot express that, so the simulated time is unreliable.`,
     waitShare > NOTABLE_SHARE &&
       `No span explains a wait of about ${wait} before ${name}. It counts as that node’s time, which is unreliable if the wait depends on the width.`,
     !wideNodes.has(name) &&
@@ -101,22 +112,31 @@ function describeNode(name: string, observations: readonly Observation[], pilot:
 }
 
 /** A task is simulated as one call, which holds one of the provider's concurrency slots from its start to its end. */
-function describeSlots(name: string, observations: readonly Observation[]): string[] {
+function describeSlots(name: string, observations: readonly Observation[]): LimitWarning[] {
   const attempts = attemptsOf(observations.map(({ visit }) => visit)).filter(
     ({ modelCalls }) => modelCalls.length > 0,
   );
   if (attempts.some(({ modelCalls }) => countConcurrent(modelCalls) > 1))
     return [
-      `${name} has a nested fan-out, which is simulated as one call. Under a limit, the predicted time is too low.`,
+      {
+        limits: ['concurrency', 'requestsPerMinute'],
+        text: `${name} has a nested fan-out, which is simulated as one call. Under a limit, the simulated time is too low.`,
+      },
     ];
   const calling = sum(attempts, ({ modelCalls }) => totalLength(union(modelCalls)));
   const outside = 1 - calling / sum(attempts, lengthOf);
-  return [
-    outside > NOTABLE_SHARE &&
-      `${name} spends ${Math.round(100 * outside)}% of its time outside model calls, but holds a slot throughout. Under a limit on concurrent calls, the predicted time is too high.`,
-    attempts.some(({ modelCalls }) => modelCalls.length > 1) &&
-      `${name} makes several model calls, which a rate limit counts as one.`,
-  ].filter((doubt) => doubt !== false);
+  const warnings: LimitWarning[] = [];
+  if (outside > NOTABLE_SHARE)
+    warnings.push({
+      limits: ['concurrency'],
+      text: `${name} spends ${Math.round(100 * outside)}% of its time outside model calls, but holds a slot throughout. Under a limit on concurrent calls, the simulated time is too high.`,
+    });
+  if (attempts.some(({ modelCalls }) => modelCalls.length > 1))
+    warnings.push({
+      limits: ['requestsPerMinute'],
+      text: `${name} makes several model calls, which a limit on requests counts as one.`,
+    });
+  return warnings;
 }
 
 /** A node that every run of one folder visits, and no run of another. Within one folder, files are compared. */
@@ -147,6 +167,7 @@ export function findDoubts(pilot: Pilot, observations: ReadonlyMap<string, Obser
       ...(widthObstacle ? [`Other widths cannot be predicted: ${widthObstacle}.`] : []),
       ...nodes.flatMap(([name, own]) => describeNode(name, own, pilot)),
     ],
+    missesTime: nodes.some(([, own]) => hasRace(own, pilot.runs)),
     limitWarnings: nodes.flatMap(([name, own]) => describeSlots(name, own)),
     widthObstacle,
     isMixed: unshared !== undefined,

@@ -12,6 +12,7 @@ import { planWorkflow } from '../../engine/modules/environments/workloads/workfl
 import type { ServerLaw } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { listSome, withContext } from '../../input/report.ts';
 import { type Bill, createBill } from '../analysis/cost.ts';
+import { MIN_USAGE_SHARE } from '../build/usage.ts';
 import type { Span } from '../model.ts';
 import { round } from '../values.ts';
 import { compareWithRecording, type RunTotals } from './comparison.ts';
@@ -22,8 +23,6 @@ import { attemptsOf, callsOf, lengthOf, type RecordedRun, visitsOf } from './run
 import { fitServer } from './sharing.ts';
 import { learnStructure } from './structure.ts';
 
-/** Tokens are predicted only if this share of the model calls records them. */
-const MIN_USAGE_SHARE = 0.9;
 const TOTAL_WORK_WARNING =
   'Instructions that every copy repeats count as shared work, so a larger width will use more tokens than predicted. Runs at a second width show how many.';
 
@@ -40,6 +39,8 @@ export interface LearnedWorkflow extends Doubts {
   needsWork: boolean;
   work?: WorkRule;
   hasTokens: boolean;
+  /** The simulated tokens are far from the recorded ones. */
+  missesTokens: boolean;
   recorded: RunTotals[];
   /** Two bills for each node's model calls: `paid` uses their recorded costs, and `listed` only their tokens. */
   bills: Map<string, { paid: Bill; listed: Bill }>;
@@ -111,7 +112,8 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const warnings = [...pilot.warnings];
   for (const [name, sources] of ambiguous)
     warnings.push(`The traces do not show which of ${listSome(sources)} leads to ${name}.`);
-  warnings.push(...doubts.warnings, ...compareWithRecording({ workflow, server, concurrency, recorded }));
+  const comparison = compareWithRecording({ workflow, server, concurrency, recorded });
+  warnings.push(...doubts.warnings, ...comparison.warnings);
   if (!hasTokens) warnings.push('Many model calls record no tokens, so tokens and cost are not predicted.');
   if (needsWork && work === 'total') warnings.push(TOTAL_WORK_WARNING);
   if (!needsWork && work)
@@ -127,6 +129,8 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
     recorded,
     bills: new Map(callsByNode.map((node) => [node.name, createBills(node.calls)])),
     ...doubts,
+    missesTime: doubts.missesTime || comparison.missed.has('seconds'),
+    missesTokens: comparison.missed.has('tokens'),
     warnings,
   };
 }

@@ -34,11 +34,12 @@ const MIN_RUN_SHARE = 0.05;
  * On a shared server it also reaches to the result of a slowdown that grows with the square root of the calls.
  */
 export interface WorkflowPrediction {
-  medianSeconds: Bounded;
-  p95Seconds: Bounded;
-  /** Null if the traces record no tokens. */
+  /** Null if the workflow cannot express what sets the time. A warning then says why. */
+  medianSeconds: Bounded | null;
+  p95Seconds: Bounded | null;
+  /** Null if the traces record no tokens, or the workflow does not reproduce them. */
   meanTokens: Bounded | null;
-  /** Null if they record no tokens or a model has no price. */
+  /** Null without `meanTokens`, or if a model has no price. */
   meanDollars: Bounded | null;
   /** The share of runs that exhaust their retries. They count with their time and tokens until then. */
   failedShare: Bounded;
@@ -105,11 +106,12 @@ export function predictWorkflow(
       high: round(Math.max(value, ifRepeated[key], ifSublinear[key], at(0.975)), 4),
     };
   };
+  const hasTokens = learned.hasTokens && !learned.missesTokens;
   return {
-    medianSeconds: estimate('medianSeconds'),
-    p95Seconds: estimate('p95Seconds'),
-    meanTokens: learned.hasTokens ? estimate('meanTokens') : null,
-    meanDollars: learned.hasTokens && prices.isComplete ? estimate('meanDollars') : null,
+    medianSeconds: learned.missesTime ? null : estimate('medianSeconds'),
+    p95Seconds: learned.missesTime ? null : estimate('p95Seconds'),
+    meanTokens: hasTokens ? estimate('meanTokens') : null,
+    meanDollars: hasTokens && prices.isComplete ? estimate('meanDollars') : null,
     failedShare: estimate('failedShare'),
     assumesSharing,
   };

@@ -120,7 +120,7 @@ describe('copies in turn', () => {
   it('stay in turn unless another concurrency is set', () => {
     const runs = recordProgram((width) => around(within('loop', series(width))));
     const { prediction, p95Reason, scenario, warnings } = learnWorkflow(runs, { width: 8 });
-    expect(prediction.medianSeconds.value).toBe(18);
+    expect(prediction.medianSeconds!.value).toBe(18);
     expect(p95Reason).toMatch(/work takes 16(\.0)? s instead of 8/);
     expect(scenario.environment).toMatchObject({ concurrency: 1 });
     expect(warnings.join()).toContain('Copies of work ran one at a time');
@@ -212,20 +212,29 @@ describe('where the method fails', () => {
     ['the others are aborted', (width) => around(cancelled(width, 'AbortError'))],
     ['the others just stop', (width) => around(cancelled(width, ''))],
   ])('warns if the first answer wins and %s', (_name, program) => {
-    expect(learn(recordProgram(program)).warnings.join()).toContain('first answer wins');
+    expect(learn(recordProgram(program))).toMatchObject({
+      missesTime: true,
+      warnings: expect.arrayContaining([expect.stringContaining('first answer wins')]),
+    });
   });
 
-  it('warns of a nested fan-out only under a limit', () => {
+  it('predicts no time for a nested fan-out under a limit', () => {
     const team = within('team', fanOut(3), agent('team'));
     const runs = recordProgram((width) => around(together(...copies(width, () => team))));
-    expect(learnWorkflow(runs, { width: 8 }).warnings.join()).not.toContain('nested');
-    expect(learnWorkflow(runs, { width: 8, concurrency: 4 }).warnings.join()).toContain('nested fan-out');
+    expect(learnWorkflow(runs, { width: 8 }).prediction.medianSeconds?.value).toBe(4);
+    const { prediction, warnings } = learnWorkflow(runs, { width: 8, concurrency: 4 });
+    expect(prediction).toMatchObject({
+      medianSeconds: null,
+      p95Seconds: null,
+      meanTokens: { value: 26 * TOKENS },
+    });
+    expect(warnings.join()).toContain('nested fan-out');
   });
 
   it('warns that an agent with tools holds a slot', () => {
     const helper = within('helper', inTurn(chat(), use('search', 2), chat()), agent('helper'));
     const runs = recordProgram((width) => around(together(...copies(width, () => helper))));
-    expect(learn(runs).limitWarnings.join()).toContain('helper spends 50% of its time outside model calls');
+    expect(learn(runs).limitWarnings[0].text).toContain('helper spends 50% of its time outside model calls');
   });
 
   it('warns of a wait that no span explains', () => {
@@ -241,6 +250,7 @@ describe('where the method fails', () => {
     expect(learn(runs).warnings.join()).toMatch(
       /different systems.*Simulated runs at width \d take .* unreliable/,
     );
+    expect(learn(runs).missesTime).toBe(true);
   });
 
   it('gives the reason for a percentile far above every recorded run', () => {

@@ -51,7 +51,7 @@ describe('the comparison with the recording', () => {
     [runs([8, 8]), []],
     [runs([7, 7.5]), ['far above the slowest of the 2 recorded runs, 7.5 s.']],
   ])('warns only of a clear miss: %#', (recorded, warnings) => {
-    expect(compareWithRecording({ workflow, recorded })).toEqual(saying(...warnings));
+    expect(compareWithRecording({ workflow, recorded }).warnings).toEqual(saying(...warnings));
   });
 
   const rarely = (target: string) => [{ to: [target], p: 0.2, atMost: 1 }, { to: ['end'] }];
@@ -61,7 +61,7 @@ describe('the comparison with the recording', () => {
     ['the branch to fix is taken', workflowOf({ seconds: 4, next: rarely('fix') }, { fix: { seconds: 4 } })],
     ['work takes 14 s instead of', workflowOf({ seconds: { base: 4, noise: [0, 0, 0, 10] } })],
   ])('explains a long tail: %s', (reason, tailed) => {
-    expect(compareWithRecording({ workflow: tailed, recorded: runs([5]) })).toEqual(
+    expect(compareWithRecording({ workflow: tailed, recorded: runs([5]) }).warnings).toEqual(
       saying(`chiefly where ${reason}`),
     );
   });
@@ -116,9 +116,10 @@ describe('the doubts', () => {
       ['work spends 25% of its time outside'],
     ],
   ])('about %s', (_, program, warnings, limitWarnings) => {
-    expect(doubt(recordProgram(program, [2, 4], 4))).toEqual({
+    expect(doubt(recordProgram(program, [2, 4], 4))).toMatchObject({
+      missesTime: false,
       warnings: saying(...warnings),
-      limitWarnings: saying(...limitWarnings),
+      limitWarnings: saying(...limitWarnings).map((text) => ({ text })),
       isMixed: false,
     });
   });

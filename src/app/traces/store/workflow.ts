@@ -34,7 +34,7 @@ async function learn(connection: TraceConnection, work?: WorkRule): Promise<Show
     connection,
     learned,
     link,
-    warnings: [...learned.warnings, ...learned.limitWarnings, ...prices.warnings],
+    warnings: [...learned.warnings, ...learned.limitWarnings.map(({ text }) => text), ...prices.warnings],
   };
 }
 
