@@ -128,7 +128,7 @@ export const kinds: readonly Kind[] = [
     name: 'progress in a lesson',
     start: 'lessons/consensus/2',
     async make(app, version) {
-      await app.picker('Lesson step').selectOption({ index: version === 1 ? 1 : 4 });
+      await app.picker('Lesson step').selectOption({ index: version === 1 ? 1 : 3 });
       await app.page.getByRole('group', { name: 'Prediction' }).getByRole('button').first().click();
     },
     async shows(app, version) {

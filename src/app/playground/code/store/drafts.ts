@@ -56,7 +56,10 @@ function recallDraft(): string | null {
 export function findDraft(base: string): [string, Draft] | undefined {
   const drafts = recentDrafts(draftStore.getState());
   const own = recallDraft();
-  return drafts.find(([id]) => own === `${id} ${base}`) ?? drafts.find(([, draft]) => draft.base === base);
+  return (
+    [...draftStore.getState()].find(([id]) => own === `${id} ${base}`) ??
+    drafts.find(([, draft]) => draft.base === base)
+  );
 }
 
 const earlierPrefix = (id: string): string => `${id}~`;

@@ -5,7 +5,7 @@ import { CODE_NOTICE } from '../../../../programs/limits.ts';
 import { blankStarter, programFileScenario } from '../../../../programs/starters.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { getCodeEditor } from './codeEditor.ts';
-import { draftStore, EXERCISE_PREFIX } from './drafts.ts';
+import { draftStore } from './drafts.ts';
 
 const CHARTS = {
   protocol: ['rate:world.sent'],
@@ -33,12 +33,12 @@ export async function openProgramFile(controller: PlaygroundController, file: Fi
     controller.store.setState({ report: { title: `Opened ${file.name}.`, lines: [CODE_NOTICE] } });
 }
 
-/** Shows a program of Your work in the Code tab, without running it. Edits of an exercise's program go to a copy. */
+/** Shows a program of Your work in the Code tab, without running it. */
 export function openStoredProgram(controller: PlaygroundController, id: string): void {
   const draft = draftStore.getState().get(id);
   if (!draft) throw new RangeError('This program is not stored in this browser.');
   const editor = getCodeEditor(controller);
   editor.follow(controller.state.document.scenario);
   controller.setView({ main: 'code' });
-  editor.openDraft(id.startsWith(EXERCISE_PREFIX) ? undefined : id, draft);
+  editor.openDraft(id, draft);
 }
