@@ -1,7 +1,6 @@
 import { Download, Pencil, Trash2 } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { formatCount } from '../../common/format.ts';
 import { announce } from '../../common/store/announce.ts';
 import { closeDialog } from '../../common/store/dialogs.ts';
@@ -36,6 +35,31 @@ function Name({ row: { title, link, item } }: { row: WorkRow }): ReactNode {
   );
 }
 
+/** Enter or a click elsewhere renames the item, and Escape leaves it. An empty name brings its title back. */
+function NameField({ row: { item, title }, onClose }: { row: WorkRow; onClose(): void }): ReactNode {
+  return (
+    <input
+      // oxlint-disable-next-line jsx-a11y/no-autofocus -- the user has just asked for this field
+      autoFocus
+      className="input"
+      aria-label="Name"
+      defaultValue={title}
+      onFocus={({ target }) => target.select()}
+      onBlur={({ target: { value } }) => {
+        if (value !== title) void writeItem({ ...item, name: value.trim() });
+        onClose();
+      }}
+      onKeyDown={(event) => {
+        if (!['Enter', 'Escape'].includes(event.key) || event.nativeEvent.isComposing) return;
+        // Escape would close the dialog, and Enter would press the button that gets the focus.
+        event.preventDefault();
+        if (event.key === 'Escape') event.currentTarget.value = title;
+        event.currentTarget.closest('li')?.querySelector('button')?.focus();
+      }}
+    />
+  );
+}
+
 function Row({ row }: { row: WorkRow }): ReactNode {
   const { item, title } = row;
   const [isRenaming, setRenaming] = useState(false);
@@ -52,20 +76,16 @@ function Row({ row }: { row: WorkRow }): ReactNode {
       {icon}
     </button>
   );
-  function rename(name: string): void {
-    void writeItem({ ...item, name: name.trim() });
-    setRenaming(false);
-  }
   return (
     <li>
-      <div className="work-text" ref={(box) => box?.querySelector('input')?.focus()}>
-        {isRenaming ? <DraftInput name="Name" text={title} onCommit={rename} /> : <Name row={row} />}
+      <div className="work-text">
+        {isRenaming ? <NameField row={row} onClose={() => setRenaming(false)} /> : <Name row={row} />}
         <p className="muted">{describeRow(row)}</p>
         {(error || isUnsaved) && (
           <p className="control-error">{error || 'Not saved. Download it to keep it.'}</p>
         )}
       </div>
-      {!item.deletedAt && !row.isDamaged && action('Rename', <Pencil />, () => setRenaming(!isRenaming))}
+      {!item.deletedAt && !row.isDamaged && action('Rename', <Pencil />, () => setRenaming(true))}
       {action(
         'Download',
         <Download />,
