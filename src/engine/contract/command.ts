@@ -29,6 +29,10 @@ export interface Command {
     | 'exploit' // stop exploring; value false resumes it
     | 'forget'; // reset everything learned
   agent?: number;
+  /** The name that a module gives `agent`, such as "Inventory #2". A run that has this name acts on that agent. */
+  target?: string;
+  /** `agent` was the leader, so the command acts on whichever agent leads when it is due. */
+  role?: 'leader';
   action?: string;
   from?: number;
   to?: number;

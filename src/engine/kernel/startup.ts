@@ -2,6 +2,7 @@ import type { Command } from '../contract/command.ts';
 import { atOnce, isPauseDue, type Resumable, resultOf } from '../contract/resumable.ts';
 import { SAMPLE } from './queue/events.ts';
 import type { Layer } from './host/layer.ts';
+import { renumberCommand } from './commandTargets.ts';
 import type { WorldContext } from './worldContext.ts';
 
 interface StartingWorld extends WorldContext {
@@ -70,7 +71,7 @@ export class Startup {
       }
       yield* layer.begin();
     }
-    for (const command of commands) world.addCommand(command);
+    for (const command of commands) world.addCommand(renumberCommand(world, command));
     // The first sample event is due at time 0.
     if (world.options.samples) world.queue.schedule(SAMPLE, 0);
   }

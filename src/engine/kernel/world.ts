@@ -6,6 +6,7 @@ import type { Scenario } from '../contract/scenario.ts';
 import type { Graph } from '../contract/graph.ts';
 import type { Command } from '../contract/command.ts';
 import { applyCommand } from './commands.ts';
+import { aimAtLeader } from './commandTargets.ts';
 import { validateCommand } from './validateCommand.ts';
 import { portableDrop } from './transport/inFlight.ts';
 import { Digest } from './recording/digest.ts';
@@ -320,7 +321,10 @@ export class World implements WorldContext {
     // Serial numbers hold within one session only: a run from a link also counts its initial commands, and one without
     // charts counts no samples. So a dropped message is stored by its sender, receiver and arrival time instead.
     if (command.do === 'drop') this.commands[this.acted] = portableDrop(queue, command) ?? command;
-    applyCommand(this, this.commands[this.acted++]);
+    const hasTarget = !command.role || aimAtLeader(this, this.commands, this.acted);
+    const aimed = this.commands[this.acted++];
+    if (hasTarget) applyCommand(this, aimed);
+    else this.note('no effect', `There was no leader to ${command.do}.`);
   }
 
   /** Counts an event, and adds it to the digest. */

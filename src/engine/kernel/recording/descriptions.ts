@@ -2,6 +2,7 @@
 import { learnerCommands } from '../../contract/command.ts';
 import type { ChannelInfo } from '../../contract/frame.ts';
 import { type Resumable, resultOf } from '../../contract/resumable.ts';
+import { listModuleNames } from '../commandTargets.ts';
 import type { World } from '../world.ts';
 
 /** A channel bound to a simulation. */
@@ -60,12 +61,5 @@ export function kindOffsets({ layers }: World): number[] {
 }
 
 /** Names from the graph, or else from the last module that gives them. Undefined if no agent has one. */
-export function agentNames({ graph, layers, n }: World): readonly string[] | undefined {
-  if (graph.names) return graph.names;
-  for (const { module, state, host, values } of layers.toReversed()) {
-    if (!module.agentName) continue;
-    const names = Array.from({ length: n }, (_, agent) => module.agentName?.(state, host, values, agent));
-    if (names.some(Boolean)) return names.map((name, agent) => name ?? `Agent ${agent}`);
-  }
-  return undefined;
-}
+export const agentNames = (world: World): readonly string[] | undefined =>
+  world.graph.names ?? listModuleNames(world);
