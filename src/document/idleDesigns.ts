@@ -2,7 +2,7 @@ import type { PinnedRun, PlaygroundDocument } from '../content/schema/document.t
 import { finderOf } from '../engine/contract/description.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
-import { designsOf } from './designs.ts';
+import { designsOf, idOf } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
 import type { Catalog } from './parameters.ts';
 import { chartsOf, hasChart } from './presentation.ts';
@@ -29,10 +29,9 @@ export function withoutIdleDesigns(
 ): PlaygroundDocument {
   if (document.example !== undefined) return document;
   const [chart] = chartsOf(catalog, document);
-  // A kept run can come to have a design's label, but it stands after the designs.
   const others = designsOf(opened).slice(1);
-  const isDesign = ({ linked, label, design = label }: PinnedRun, index: number): boolean =>
-    Boolean(linked && design) && others.slice(index).some((one) => one.label === design);
+  const isDesign = ({ linked, design }: PinnedRun): boolean =>
+    linked === true && others.some((one) => idOf(one) === design);
   const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
     !isTakenOver &&
@@ -43,6 +42,6 @@ export function withoutIdleDesigns(
   return {
     ...document,
     ...(hasOldName && { label: undefined }),
-    pinned: document.pinned.filter((run, index) => !isDesign(run, index) || compares(run)),
+    pinned: document.pinned.filter((run) => !isDesign(run) || compares(run)),
   };
 }

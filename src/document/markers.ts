@@ -41,7 +41,7 @@ export function describeCommand(
   const { agent, from, to = 0, path = '', value = '' } = command;
   const param = findParameter(catalog, scenario, path)?.param;
   const link = from === undefined ? undefined : `Link ${name(from)} – ${name(to)}`;
-  const subject = agent === undefined ? (link ?? 'All agents') : name(agent);
+  const subject = agent === undefined ? (link ?? 'All agents') : command.role ? 'The leader' : name(agent);
   if (command.do === 'act' || command.do === 'inject')
     return `${subject} ${describeModuleAction(catalog, scenario, command) ?? command.action ?? 'gets new input'}`;
   const verb = (past: string, present: string): string => (tense === 'past' ? past : present);

@@ -1,6 +1,7 @@
 /** Takes a document's final curves to its finding and its words. Run, Scaling, Compare and Present all show these. */
 import type { ExampleAnswer } from '../content/examples/answer.ts';
 import { type CardFinding, type Evidence, namedSize, type Wording } from '../content/examples/finding.ts';
+import { runsOf } from '../document/designs.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
 import { wordContest } from './general/contestWords.ts';
@@ -27,7 +28,7 @@ function isOwnExperiment({ original, settings, measure, axis, variants }: Scalin
 const shareOneCurve = ({ catalog, document, axis, variants, gaps }: ScalingSetup): boolean =>
   variants.length === 1 &&
   gaps.omitted === 0 &&
-  contrastOf(catalog, document, document).every((path) => path === axis.path);
+  contrastOf(catalog, document).every((path) => path === axis.path);
 
 /** An example reads a line from end to end, so it would overlook the sizes at which a change makes runs fail. */
 const breaksDown = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): boolean =>
@@ -72,6 +73,19 @@ function cardFindingOf(setup: ScalingSetup, { ordered }: Card): CardFinding {
   };
 }
 
+/**
+ * An example may refer to a design by other words than its name, as in "if they share a lock". The sentence needs those
+ * words, so a name that the user has typed follows them in brackets.
+ */
+function withTypedNames({ document, variants }: ScalingSetup, wording?: Wording): Wording | undefined {
+  return wording?.map((piece) => {
+    const variant = variants.find(({ colourIndex }) => colourIndex === piece.colourIndex);
+    const name = variant && document.pinned.length > 0 ? runsOf(document)[variant.index].name : undefined;
+    const isNamed = name === undefined || piece.text.toLowerCase().includes(name.toLowerCase());
+    return isNamed ? piece : { ...piece, text: `${piece.text} (${name})` };
+  });
+}
+
 /** The card's own headline. Undefined if it has no words for these curves. */
 function wordCard(setup: ScalingSetup, card: Card): Wording | undefined {
   const curves = card.ordered;
@@ -79,7 +93,7 @@ function wordCard(setup: ScalingSetup, card: Card): Wording | undefined {
   // The designs are compared at one size, which must have been run.
   if (!card.word || !curves.every(({ samples }) => samples.some((one) => one.at === at))) return undefined;
   return curves.every((curve) => meanAt(curve, at) !== undefined)
-    ? card.word(cardFindingOf(setup, card))
+    ? withTypedNames(setup, card.word(cardFindingOf(setup, card)))
     : wordGeneral(readFacts(setup, curves)).wording;
 }
 

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { swapRuns } from '../../src/app/playground/store/pinning.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
 import { loadLink } from '../../src/document/links/load.ts';
@@ -98,12 +97,6 @@ describe('a card whose designs differ in topology', () => {
     const back = rewire(ring, 'watts-strogatz');
     expect(runLabels(catalog, back)).toEqual(['Small world', 'No shortcuts']);
     expect(topologiesOf(back)).toEqual(['watts-strogatz', 'ring']);
-  });
-
-  it('has the slider of shortcuts again when that design is edited', () => {
-    const edited = swapRuns(catalog, rewire(rewire(document, 'ring'), 'grid'), 0);
-    expect(edited.view.controls).toContain('topology.rewired');
-    expect(edited.display?.labels?.['topology.rewired']).toBe('Shortcuts');
   });
 
   it('leaves a rival alone that has the same topology with other values', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { swapRuns } from '../../src/app/playground/store/pinning.ts';
+import { withoutRun } from '../../src/document/comparison.ts';
 import { seriesStyle } from '../../src/app/views/charts/draw/series.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
@@ -50,12 +50,9 @@ describe('an example whose second design wins', () => {
     expect(placesOf({ ...document, pinned: pinned.slice(1) })).toEqual([0, 1]);
   });
 
-  it('keeps the winner teal, whichever design is edited', () => {
-    let edited = document;
-    for (const index of [0, 1, 0, 1]) {
-      edited = swapRuns(catalog, edited, index);
-      expect(tealLabelOf(edited)).toBe('Nothing shared');
-    }
+  it('leaves the other runs their colours when the user removes one', () => {
+    expect(placesOf(withoutRun(catalog, document, 1))).toEqual([1, 2]);
+    expect(tealLabelOf(withoutRun(catalog, document, 2))).toBe('Nothing shared');
   });
 });
 
@@ -67,9 +64,8 @@ describe('the alternatives of the start page', () => {
   const kept = keep(findExample('hidden-picture').document);
   const everyone = tweak(kept, 'topology.links', 'all');
 
-  it('keep the colours of their lines beside a kept run, whichever is edited', () => {
+  it('keep the colours of their lines beside a kept run', () => {
     expect(placesOf(everyone)).toEqual([1, 0]);
-    expect(placesOf(swapRuns(catalog, everyone, 0))).toEqual([0, 1]);
     expect(placesOf(tweak(keep(everyone), 'topology.links', 'none'))).toEqual([2, 0, 1]);
   });
 

@@ -30,3 +30,9 @@ export function partitionFrom(n: number, first: number): LiveCommand {
   });
   return { do: 'partition', groups };
 }
+
+/** A command that also names its agent, if a module has named it. A user's graph has one size, so its numbers last. */
+export function withAgentName({ names, scenario }: Recording, command: LiveCommand): LiveCommand {
+  const target = scenario?.topology.id === 'given' ? undefined : names?.[command.agent ?? -1];
+  return target === undefined ? command : { ...command, target };
+}

@@ -1,5 +1,6 @@
 /** A featured example's yardstick is a stronger setting of its rival. The curve shows it as a flat line, with no run on screen. */
 import type { Study } from '../../analysis/studies/study.ts';
+import { lineupOf } from '../../document/lineup.ts';
 import { exampleOf } from '../../document/links/exampleLink.ts';
 import { applySettings } from '../../document/presentation.ts';
 import type { CurveLayer } from '../answer.ts';
@@ -8,12 +9,12 @@ import type { PlannedVariant, ScalingSetup } from '../points/setup.ts';
 import { scalingStudies } from '../points/studies.ts';
 import { simulatedCurves } from './reading.ts';
 
-/** Undefined once the rival is gone or has another name, and along another axis, where its result may not be level. */
-function planYardstick({ document, variants, axis }: ScalingSetup): PlannedVariant | undefined {
+/** Undefined once the rival is gone or no longer the same design, and along another axis, where its result may not be level. */
+function planYardstick({ catalog, document, variants, axis }: ScalingSetup): PlannedVariant | undefined {
   const example = exampleOf(document);
   if (!example?.yardstick) return undefined;
-  const { pinned, view } = example.document;
-  const rival = variants.find(({ label }) => label === pinned.at(-1)?.label);
+  const { view } = example.document;
+  const rival = variants.find(({ index }) => index === lineupOf(catalog, document).intact.at(-1));
   if (!rival || axis.path !== (view.scaling?.against ?? 'agents')) return undefined;
   const scenario = applySettings(rival.along.scenario, example.yardstick);
   return { ...rival, label: example.yardstick.label, along: { ...rival.along, scenario } };

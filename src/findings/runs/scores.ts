@@ -54,7 +54,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   const outcomes = figures.map(({ bySeed = [] }) => (bySeed.every(Number.isFinite) ? bySeed : []));
   // Runs that differ only along the curve's axis are one design, so none of them wins.
   const axis = document.view.scaling?.against ?? 'agents';
-  const isContest = contrastOf(catalog, document, document).some((path) => path !== axis);
+  const isContest = contrastOf(catalog, document).some((path) => path !== axis);
   const marks = isContest ? markWinner(outcomes, rules) : [];
   return {
     label,

@@ -12,7 +12,7 @@ stubBrowser({
 });
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
 const { openFile, setText } = await import('../../../src/app/playground/files/store/importing.ts');
-const { editPin, removePin, sendToRun, updatePin } = await import(
+const { goBackTo, removeRun, renameRun, sendToRun } = await import(
   '../../../src/app/playground/store/pinning.ts'
 );
 const { chooseModule, combineModule, removeModule, revealModule } = await import(
@@ -190,22 +190,28 @@ describe('a run', () => {
     expect(commands.map((command) => command.do)).not.toContain('freeze');
   });
 
-  it('can be kept, renamed, edited again and removed', async () => {
+  it('can be kept, renamed, returned to and removed', async () => {
     await controller.open(document);
     keepRun(controller);
     await controller.setParameter('agents', 3);
     keepRun(controller);
-    updatePin(controller, 0, { label: 'First' });
-    await editPin(controller, 0);
+    renameRun(controller, 1, 'First');
+    await goBackTo(controller, 1);
     expect(controller.state.document).toMatchObject({
-      label: 'First',
       scenario: { agents: 5 },
+      pinned: [{ name: 'First', scenario: { agents: 5 } }, { scenario: { agents: 3 } }],
       view: { main: 'compare', compared: 'network' },
     });
-    expect(controller.state.document.pinned.map(({ label }) => label)).toEqual([undefined, undefined]);
-    removePin(controller, 1);
-    await expect(editPin(controller, 1)).rejects.toThrow('has been removed');
-    showAlone(controller);
+    // A double click removes one run, and an edit of that run then does nothing.
+    void controller.reset();
+    removeRun(controller, 1);
+    removeRun(controller, 1);
+    await goBackTo(controller, 1);
+    expect(controller.state.document).toMatchObject({
+      scenario: { agents: 5 },
+      pinned: [{ scenario: { agents: 3 } }],
+    });
+    showAlone(controller, 0);
     expect(controller.state.document.view.main).toBe('network');
   });
 

@@ -253,8 +253,8 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   expect(new Set(await panes.locator('strong').allInnerTexts()).size).toBeGreaterThan(2);
   await playground.click('Hybrid');
   await playground.click('Edit Hybrid');
-  await expect(playground.picker('Architecture')).toHaveValue('hybrid');
-  await expect(panes.last()).toContainText('Centralized');
+  await expect(page.getByRole('group', { name: 'Editing Hybrid' })).toBeVisible();
+  await expect(panes.last().getByRole('img', { name: 'being edited' })).toBeVisible();
 });
 
 test('the curves of an epidemic are marked at the peaks that its panes state', { tag: '@all' }, async ({

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { swapRuns } from '../../../src/app/playground/store/pinning.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { exampleLink, shippedLinkOf } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
@@ -72,9 +71,9 @@ describe('a ticked run', () => {
     const start = cardOf('hidden-picture');
     const rest = tick(start, 'topology', 'ring', 'star', 'grid');
     expect([rest.scenario.topology.id, namesOf(rest)]).toEqual(['ring', ['Ring', 'Star']]);
-    expect(tick(rest, 'topology', 'grid').pinned[1].scenario.topology).toEqual(start.scenario.topology);
+    expect(tick(rest, 'topology', 'grid').scenario).toEqual(start.scenario);
     const alone = tick(start, 'topology', 'ring', 'grid');
-    expect([alone.scenario.topology.id, alone.pinned, alone.comparison]).toEqual(['ring', [], undefined]);
+    expect([alone.scenario.topology.id, alone.pinned, alone.aside?.length]).toEqual(['ring', [], 1]);
     expect(() => tick(start, 'topology', 'grid')).toThrow('Tick another row first.');
   });
 
@@ -121,11 +120,6 @@ describe('a ticked run', () => {
       expect([revised.pinned, revised.comparison]).toEqual([[], undefined]);
   });
 
-  it('changes places with the current run when it is edited', () => {
-    const swapped = swapRuns(catalog, teams, 1);
-    expect(namesOf(swapped)).toEqual(['Hybrid', 'Single agent', 'Centralized', 'Single, two passes']);
-  });
-
   it('comes back from a link and a file, with its open list', () => {
     const open = { ...teams, view: { ...teams.view, compare: 'architecture' } };
     for (const { document, notices } of [
@@ -162,7 +156,7 @@ describe('a card’s rival', () => {
   const card = cardOf('gossip');
 
   it('stays with its own settings if it is an option', () => {
-    expect(tick(card, 'protocol', 'plumtree').pinned[0]).toBe(card.pinned[0]);
+    expect(tick(card, 'protocol', 'plumtree').pinned[0]).toMatchObject(card.pinned[0]);
   });
 
   it('stands aside otherwise, and comes back at the present settings', () => {
@@ -181,6 +175,6 @@ describe('a card’s rival', () => {
   it('is not displaced by a kept run, which a tick leaves alone', () => {
     const kept = { scenario: card.scenario, commands: [] };
     const ticked = tick({ ...card, pinned: [...card.pinned, kept] }, 'topology', 'ring');
-    expect(tick(ticked, 'topology', 'ring').pinned).toEqual([...card.pinned, kept]);
+    expect(tick(ticked, 'topology', 'ring').pinned).toMatchObject([...card.pinned, kept]);
   });
 });

@@ -4,7 +4,6 @@ import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
 import { documentToJson, encodeFile } from '../../../src/document/links/savedFile.ts';
-import { swapRuns } from '../../../src/app/playground/store/pinning.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { scenarioDifferences } from '../../../src/document/differences.ts';
@@ -74,11 +73,6 @@ describe('the start', () => {
   it('is the run that was kept last', () => {
     const kept = keepRun(change(blankDocument, { agents: 30 }));
     expect(changedPaths(change(kept, { topology: { id: 'ring' } }))).toEqual(['topology']);
-  });
-
-  it('follows the visitor to another design', () => {
-    const changed = change(asGivenStart(gossip), { faults: [{ id: 'crash' }] });
-    expect(changedPaths(swapRuns(catalog, changed, 0))).toEqual(['faults.0']);
   });
 
   it('of a lesson’s step has all that its author changed, kept or scheduled', () => {

@@ -3,6 +3,8 @@ import { useShallow } from 'zustand/react/shallow';
 import type { Size } from '../../views/drawing/draw/surface.ts';
 import { useSource } from '../source.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
+import { locateSelected } from '../../../document/selectedRun.ts';
+import { selectRun } from '../store/pinning.ts';
 import { choosePanes, listAllPanes, listUnrelatedRuns, MAX_PANES } from './store/panes.ts';
 
 const ORDINALS = ['First', 'Second', 'Third', 'Fourth'];
@@ -24,10 +26,12 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   panes: readonly number[];
   chooser: ReactNode;
 } {
-  const { store } = useController();
+  const controller = useController();
+  const { store } = controller;
+  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const named = usePlayground('namedRuns');
-  const unrelated = listUnrelatedRuns(usePlayground('catalog'), document);
+  const unrelated = listUnrelatedRuns(catalog, document);
   const labels = useRunLabels();
   const { hidesCharts } = useSource();
   // A choice ends when a run is kept or removed, or another scenario opens.
@@ -43,7 +47,9 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   const options = fixed.length === 0 ? proposed : [...labels.keys()].filter((run) => !fixed.includes(run));
   const last = options.find((run) => run === choice) ?? proposed[fixed.length];
   const showsAll = choice === ALL && proposed.length < all.length;
-  const panes = useSteadyRuns(showsAll ? all : [...fixed, last]);
+  const together = showsAll ? all : [...fixed, last];
+  const alone = document.view.alone ? locateSelected(catalog, document) : 0;
+  const panes = useSteadyRuns(alone > 0 ? [alone] : together);
   const hiddenRuns = useSteadyRuns([...labels.keys()].filter((run) => !panes.includes(run)));
   useEffect(() => {
     if (hiddenRuns.length === 0) return undefined;
@@ -51,6 +57,14 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
     return () => store.setState({ hiddenRuns: [] });
   }, [store, hiddenRuns]);
 
+  if (alone > 0) {
+    const showAll = (
+      <button type="button" className="link playground-show-all" onClick={() => selectRun(controller, 0)}>
+        Show all runs
+      </button>
+    );
+    return { panes, chooser: showAll };
+  }
   const name = `${ORDINALS[fixed.length]} picture`;
   const chooser = proposed.length < labels.length && (
     <label className="playground-pane-chooser">

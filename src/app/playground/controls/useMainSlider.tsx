@@ -26,10 +26,18 @@ const startWorkers = (): void =>
     .catch(() => undefined);
 
 /** What the document declares for a main slider, and its link with the curve. */
-export function useMainSlider({ path, param, value }: Parameter): SliderOptions & Omit<Parameter, 'path'> {
+export function useMainSlider({
+  path,
+  param,
+  value,
+  run = 0,
+}: Parameter & { run?: number }): SliderOptions & Omit<Parameter, 'path'> {
   const controller = useController();
   const display = useStore(controller.store, ({ draft, document }) => (draft ?? document).display);
-  const shown = useStore(controller.store, ({ dragged }) => draggedValues(dragged)[path] ?? value);
+  const shown = useStore(
+    controller.store,
+    ({ dragged }) => (run === 0 ? draggedValues(dragged)[path] : undefined) ?? value,
+  );
   const isCurveFirst = use(CurveFirstContext);
   const isChallenge = use(ChartGoalsContext) !== null;
   // The tracks' colours must not delay the worker that opens the run.
@@ -44,12 +52,13 @@ export function useMainSlider({ path, param, value }: Parameter): SliderOptions 
   const hasShares = stops && isShare(param, Math.max(Number(shown), ...stops));
   const quantity = hasShares ? { ...param, percent: true, max: MAX_SHARE } : param;
   const range = display?.sliderRanges?.[path];
-  const isOpenEnded = narrows && !stops && !range;
+  const isOpenEnded = narrows && run === 0 && !stops && !range;
   const track = isOpenEnded
     ? findUsefulTrack({ ...controller.state, opened }, path, Number(firstValue))
     : { range };
   const declared = { param: quantity, value: shown, stops, ...track };
-  if (!isCurveFirst) return declared;
+  // A track's colours are the results of moving the current run.
+  if (!isCurveFirst || run > 0) return declared;
   return {
     ...declared,
     onStartTyping: startWorkers,

@@ -14,7 +14,7 @@ function useRunName(): string {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const [label] = useRunLabels();
-  if (document.label || (document.pinned.length > 0 && label !== CURRENT)) return label;
+  if ((document.name ?? document.label) || (document.pinned.length > 0 && label !== CURRENT)) return label;
   const subject = modulesOf(catalog, document.scenario).find(({ path }) => path === shownFamily(document));
   return subject?.description.label ?? label;
 }

@@ -5,7 +5,14 @@ import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
-import { useCharts, useOptionalSession, usePlayground, useRunLabels, useSession } from '../context.ts';
+import {
+  useCharts,
+  useNotesByLabel,
+  useOptionalSession,
+  usePlayground,
+  useRunLabels,
+  useSession,
+} from '../context.ts';
 import { useHeadlineMetric } from '../headline/useHeadlineMetric.ts';
 import { useScores } from '../headline/useScores.ts';
 import { useSnapshot } from '../headline/useSnapshot.ts';
@@ -48,13 +55,13 @@ export function useHeaders(): (run: number) => PaneFigure | undefined {
 
 /** By run: how the example says that it works. */
 export function useRunNotes(): (string | undefined)[] {
-  const { runNotes = {} } = usePlayground('document').display ?? {};
+  const runNotes = useNotesByLabel();
   return useRunLabels().map((label) => (Object.hasOwn(runNotes, label) ? runNotes[label] : undefined));
 }
 
 /** By run. Notes that contrast the designs state the rule that decides. One on a single design stays in its tooltip. */
 export function useRules(): (string | undefined)[] {
-  const { runNotes = {} } = usePlayground('document').display ?? {};
+  const runNotes = useNotesByLabel();
   const notes = useRunNotes();
   return Object.keys(runNotes).length > 1 ? notes : [];
 }

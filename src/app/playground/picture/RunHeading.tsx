@@ -1,8 +1,10 @@
+import { Pencil } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
+import { useEditedRun, usePlayground } from '../context.ts';
 
-const loadPinnedRun = async () => (await import('./PinnedRuns.tsx')).PinnedRun;
+const loadRunMenu = async () => (await import('./PinnedRuns.tsx')).RunMenu;
 
 interface RunHeadingProps {
   /** 0 is the current run. */
@@ -12,13 +14,22 @@ interface RunHeadingProps {
   editable: boolean;
 }
 
-/** A compared run's name. That of a pinned run opens its menu. */
+/** A compared run's name, which opens its menu. A pencil marks the linked run whose own settings the controls show. */
 export function RunHeading({ run, name, note, editable }: RunHeadingProps): ReactNode {
+  const isCompared = usePlayground('document').pinned.length > 0;
+  const isEdited = useEditedRun() === run && run > 0;
+  const label = isEdited ? (
+    <>
+      {name} <Pencil role="img" aria-label="being edited" />
+    </>
+  ) : (
+    name
+  );
   return (
     <h2 className="playground-run-name" title={note}>
-      {editable && run > 0 ? (
-        <Menu label={name} className="text-button">
-          <Lazy load={loadPinnedRun} props={{ index: run - 1 }} />
+      {editable && isCompared ? (
+        <Menu label={label} className="text-button">
+          <Lazy load={loadRunMenu} props={{ run }} />
         </Menu>
       ) : (
         name

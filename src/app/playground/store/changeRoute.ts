@@ -1,7 +1,9 @@
 /** Decides how new parameter values reach the screen: through the running simulation, or through a new run. */
 import { presetPaths } from '../../../content/schema/presets.ts';
+import { allFollowLive } from '../../../document/linkedRuns.ts';
 import { originalOf } from '../../../document/links/exampleLink.ts';
 import { findParameter } from '../../../document/parameters.ts';
+import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { Playhead } from './playhead.ts';
 import { acceptedSettings, currentSettings, type ParameterValues, type PlaygroundState } from './state.ts';
 
@@ -26,21 +28,27 @@ export function chooseRoute(
   control?: string,
 ): ChangeRoute {
   const settings = acceptedSettings(state);
-  const paramAt = (path: string) => findParameter(state.catalog, settings, path)?.param;
   if (control && control in values) {
-    const param = paramAt(control);
+    const param = findParameter(state.catalog, settings, control)?.param;
     const isSlider = param?.kind === 'number' && !param.refersToAgents;
     if (isSlider && !canSend(state, playhead, control)) return 'swap';
     if (isTooLate(state, playhead, control)) return 'restartAtEvent';
   }
-  return Object.keys(values).every((path) => isMidRun(playhead) && paramAt(path)?.live) ? 'send' : 'restart';
+  return Object.keys(values).every((path) => isMidRun(playhead) && isLive(state, settings, path))
+    ? 'send'
+    : 'restart';
 }
 
 /** Whether a control's new value would go to the running simulation. Only a `live` parameter can change in mid-run. */
 export function canSend(state: PlaygroundState, playhead: Playhead, path: string): boolean {
-  const isLive = findParameter(state.catalog, currentSettings(state), path)?.param.live === true;
-  return isLive && isMidRun(playhead) && !isTooLate(state, playhead, path);
+  return (
+    isLive(state, currentSettings(state), path) && isMidRun(playhead) && !isTooLate(state, playhead, path)
+  );
 }
+
+/** A value that only some designs could take in mid-run would leave the others at a value that no slider shows. */
+const isLive = ({ catalog, document }: PlaygroundState, settings: Scenario, path: string): boolean =>
+  findParameter(catalog, settings, path)?.param.live === true && allFollowLive(catalog, document, path);
 
 const isMidRun = ({ time, isAtEnd }: Playhead): boolean => time > 0 && !isAtEnd;
 

@@ -9,6 +9,7 @@ import {
   useCaption,
   useCharts,
   useController,
+  useNotesByLabel,
   usePlayground,
   useRunLabels,
 } from '../../context.ts';
@@ -49,14 +50,15 @@ export function Stage({ panes, shown, editable, toolbarTarget }: StageProps): Re
   const metrics = headlineMetric ? [...new Set([headlineMetric, ...charts])] : charts;
   const hidesRiver = !useShows('river');
   const { measured } = useSource();
-  const { runNotes = {}, figures: deciding = [] } = document.display ?? {};
+  const runNotes = useNotesByLabel();
+  const deciding = document.display?.figures ?? [];
   const scores = useScores();
   // Without a curve, as in many lessons, nothing else on the page says what a team costs.
   const showsCost = !use(CurveFirstContext) || deciding.includes(metrics[1]);
   const pinned = panes ? document.pinned : [];
   const scenarios = [document, ...pinned].map(({ scenario }) => scenario);
   const designs = catalog.find(({ family }) => family === 'architecture')?.parts ?? [];
-  const hasRunNames = document.pinned.length > 0 || Boolean(document.label);
+  const hasRunNames = document.pinned.length > 0 || Boolean(document.name ?? document.label);
 
   const rows = panes ?? [0];
   const live = useLiveRuns(rows);

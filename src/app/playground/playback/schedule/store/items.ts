@@ -28,11 +28,15 @@ export interface ScheduledItem {
 }
 
 /** The command that would end the effect of another, or undefined if none does. */
-export function closingCommand({ do: name, agent, from, to }: Command, time: number): Command | undefined {
-  if (name === 'crash') return { time, do: 'restart', agent };
+export function closingCommand(
+  { do: name, agent, target, from, to }: Command,
+  time: number,
+): Command | undefined {
+  const aim = { agent, ...(target && { target }) };
+  if (name === 'crash') return { time, do: 'restart', ...aim };
   if (name === 'partition') return { time, do: 'heal' };
   if (name !== 'isolate' && name !== 'slow' && name !== 'cut') return undefined;
-  return from === undefined ? { time, do: 'heal', agent } : { time, do: 'heal', from, to };
+  return from === undefined ? { time, do: 'heal', ...aim } : { time, do: 'heal', from, to };
 }
 
 /** A message is identified by its arrival time, so a command that names one cannot move. */

@@ -1,0 +1,218 @@
+/** What a visitor does with compared runs after the first click, on the real controller and engine. */
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { chooseModule, chooseOwnModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
+import { closingCommand } from '../../../src/app/playground/playback/schedule/store/items.ts';
+import { toggleRow } from '../../../src/app/playground/store/comparing.ts';
+import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
+import {
+  goBackTo,
+  removeRun,
+  renameRun,
+  selectRun,
+  setRunParameter,
+} from '../../../src/app/playground/store/pinning.ts';
+import { readControl } from '../../../src/app/playground/store/state.ts';
+import { keepRun } from '../../../src/app/playground/store/views.ts';
+import { tryRemedy } from '../../../src/app/playground/why/store/tryRemedy.ts';
+import { withAgentName } from '../../../src/app/session/genericCommands.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { runWithOption } from '../../../src/document/comparison.ts';
+import { runsOf } from '../../../src/document/designs.ts';
+import { settingsOf } from '../../../src/document/givenLabels.ts';
+import { lineupOf, runLabels, runNotesOf } from '../../../src/document/lineup.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
+import { headingOf } from '../../../src/document/presentation.ts';
+import type { Remedy } from '../../../src/findings/why/remedies.ts';
+import type { TrialSetup } from '../../../src/findings/why/trials.ts';
+import { partial } from '../../helpers/partial.ts';
+import { stubWorkers } from './inThreadWorkers.ts';
+import { catalog, findExample, tweak } from './tweaks.ts';
+
+stubWorkers();
+
+async function openExample(id: string) {
+  const controller = new PlaygroundController();
+  onTestFinished(() => controller.close());
+  await controller.open(findExample(id).document, { time: 0 });
+  const settle = () => new Promise<void>((resolve) => controller.afterEdits(resolve));
+  await settle();
+  const readAll = (path: string) =>
+    runsOf(controller.state.document).map((run) => settingsOf(catalog, run)(path));
+  async function move(path: string, value: number) {
+    const control = readControl(controller.state, path);
+    if (!control) throw new Error(`No control for ${path}`);
+    await setRunParameter(controller, control, value);
+  }
+  return { controller, settle, readAll, move };
+}
+
+it('gives every design the settings of a kept run to which the visitor goes back', async () => {
+  const { controller, settle, readAll, move } = await openExample('gossip');
+  const [limit] = readAll('network.bandwidth');
+  keepRun(controller);
+  await move('network.bandwidth', 1e6);
+  expect(readAll('network.bandwidth')).toEqual([1e6, 1e6, limit]);
+  await goBackTo(controller, 2);
+  removeRun(controller, 2);
+  await settle();
+  expect(readAll('network.bandwidth')).toEqual([limit, limit]);
+  expect(readControl(controller.state, 'network.bandwidth')?.value).toBe(limit);
+});
+
+it('shows a design that Why? suggests, and goes on sizing the team', async () => {
+  const { controller, readAll, move } = await openExample('sequential-task');
+  const { scenario, pinned } = controller.state.document;
+  const remedy = partial<Remedy>({ scenario: pinned[0].scenario });
+  await tryRemedy(controller, partial<TrialSetup>({ present: scenario }), remedy);
+  expect(controller.state.document.view).toMatchObject({ selected: 'Single agent', alone: true });
+  await move('agents', 6);
+  expect(readAll('agents')).toEqual([6, 1]);
+});
+
+describe('a typed name', () => {
+  it('stays when a slider moves, and keeps the run’s note', async () => {
+    const { controller, move } = await openExample('sequential-task');
+    const note = runNotesOf(catalog, controller.state.document)['Single agent'];
+    renameRun(controller, 0, 'Team of 4');
+    renameRun(controller, 1, 'Solo');
+    await move('agents', 6);
+    expect(runLabels(catalog, controller.state.document)).toEqual(['Team of 4', 'Solo']);
+    expect(runNotesOf(catalog, controller.state.document)).toEqual({ Solo: note });
+  });
+
+  it.each(examples.filter(({ document }) => document.pinned.length > 0))(
+    'leaves $id its headline and description',
+    ({ document }) => {
+      const renamed = {
+        ...document,
+        name: 'Mine',
+        pinned: document.pinned.map((run, i) => ({ ...run, name: `Rival ${i}` })),
+      };
+      expect(lineupOf(catalog, renamed).answer).toBeDefined();
+      expect(headingOf(catalog, renamed)).toEqual(headingOf(catalog, document));
+    },
+  );
+
+  it('of release 0.14, which is a label, leaves the headline and outlasts an edit', () => {
+    const { document } = findExample('hot-service');
+    const [rival] = document.pinned;
+    const label = `${document.scenario.agents} of mine`;
+    const stored = { ...document, pinned: [{ ...rival, label, design: rival.label }] };
+    expect(lineupOf(catalog, stored).answer).toBeDefined();
+    expect(runLabels(catalog, tweak(stored, 'agents', 20))[1]).toBe(label);
+  });
+});
+
+describe('a tuned row', () => {
+  const path = 'learner.pace';
+  async function tickOnlyTuned() {
+    const page = await openExample('training-stragglers');
+    await toggleRow(page.controller, { path }, 'bounded@0.8');
+    return page;
+  }
+
+  it('keeps its settings when the first row is unticked, and so does that row', async () => {
+    const { controller } = await tickOnlyTuned();
+    const readRows = () =>
+      ['bounded@0.8', 'bounded', 'together'].map(
+        (id) => runWithOption(catalog, controller.state.document, path, id).scenario,
+      );
+    const rows = readRows();
+    await toggleRow(controller, { path }, 'together');
+    expect(controller.state.document).toMatchObject({ option: 'bounded@0.8', scenario: rows[0] });
+    expect(readRows()).toEqual(rows);
+    expect(loadLink(encodeLink(controller.state.document)).document.aside).toEqual(
+      controller.state.document.aside,
+    );
+  });
+});
+
+describe('an edited design', () => {
+  it('takes the value of a slider that it does not share, and Undo takes that back', async () => {
+    const { controller, settle, readAll, move } = await openExample('how-far');
+    const path = 'architecture.lockShare';
+    const before = readAll(path);
+    selectRun(controller, 1);
+    await move(path, 0.3);
+    expect(readAll(path)).toEqual(before.with(1, 0.3));
+    controller.moveInHistory('undo');
+    await settle();
+    expect(readAll(path)).toEqual(before);
+  });
+
+  it('takes another module by itself, and still follows the shared sliders', async () => {
+    const { controller, readAll, move } = await openExample('gossip');
+    await chooseOwnModule(controller, 1, 'protocol', 'plumtree');
+    await move('agents', 32);
+    expect([readAll('protocol.id'), readAll('agents')]).toEqual([
+      ['gossip', 'plumtree'],
+      [32, 32],
+    ]);
+  });
+});
+
+it('adds a fault to a design that was ticked for lacking another', async () => {
+  const { controller, readAll } = await openExample('pbft');
+  await toggleRow(controller, { path: 'faults.byzantine' }, 'without');
+  await chooseModule(controller, 'faults', 'crash');
+  expect(runsOf(controller.state.document).map(({ scenario }) => scenario.faults?.at(-1)?.id)).toEqual([
+    'crash',
+    'crash',
+  ]);
+  expect(readAll('faults.0.enabled')).toEqual([true, false]);
+});
+
+describe('after a change of size, an action', () => {
+  async function scheduleCrash(name: string) {
+    const page = await openExample('retry-storm');
+    const { controller } = page;
+    const readNames = () => controller.state.session?.data.recording.names ?? [];
+    const recording = controller.state.session?.data.recording;
+    if (!recording) throw new Error('No run');
+    const crash = { ...withAgentName(recording, { do: 'crash', agent: readNames().indexOf(name) }), time: 5 };
+    await applyEdit(controller, addCommands([crash, closingCommand(crash, 8) ?? crash]));
+    const listTargets = () => controller.state.document.commands.map(({ agent = -1 }) => readNames()[agent]);
+    return { ...page, listTargets, before: crash.agent };
+  }
+
+  it('hits the agent of the same name', async () => {
+    const { controller, move, listTargets, before } = await scheduleCrash('Inventory #2');
+    await move('agents', 2 * controller.state.document.scenario.agents);
+    expect(listTargets()).toEqual(['Inventory #2', 'Inventory #2']);
+    expect(controller.state.document.commands[0].agent).not.toBe(before);
+    expect(controller.state.report).toBeNull();
+  });
+
+  it('goes with a notice if no agent has that name', async () => {
+    const { controller, move, listTargets } = await scheduleCrash('Inventory #2');
+    await move('agents', 4);
+    expect(listTargets()).toEqual([]);
+    expect(controller.state.report?.lines.join()).toContain('Inventory #2 crashed');
+  });
+
+  it.each([3, 7, 9, 11])(
+    'hits the leader of %i agents, and a restart brings that one back',
+    async (agents) => {
+      const { controller, settle } = await openExample('raft');
+      const readData = () => {
+        if (!controller.state.session) throw new Error('No run');
+        return controller.state.session.data;
+      };
+      const findLeader = () =>
+        readData().recording.notes.findLast(({ kind, time }) => kind === 'elected' && time < 2)?.agent ?? -1;
+      const listAgents = (kind: string) =>
+        readData().recording.notes.flatMap((note) => (note.kind === kind ? note.agent : []));
+      await controller.clock.seek(2);
+      await controller.send({ do: 'crash', agent: findLeader() });
+      await controller.clock.seek(3);
+      await controller.send({ do: 'restart', agent: findLeader() });
+      await controller.restart({ agents, seed: agents });
+      await controller.clock.seek(4);
+      await settle();
+      expect([listAgents('crash'), listAgents('restart')]).toEqual([[findLeader()], [findLeader()]]);
+      expect(controller.state.report).toBeNull();
+    },
+  );
+});
