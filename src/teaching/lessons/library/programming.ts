@@ -122,7 +122,7 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Learning together',
-        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it, whichever option is the best.',
+        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it.',
         ...stage(
           programScenario('learner', solitaryUcb, {
             agents: 8,
@@ -147,7 +147,8 @@ export const programming: BuiltInLesson = {
             'Agents that pool their samples divide the cost of exploring among them, and pay for it in messages.',
           solution: sharingUcb,
         },
-        notes: 'Exploring less can also pass. Ask what it risks, and how little sharing is enough.',
+        notes:
+          'Check moves the best arm in each run. Exploring less can also pass. Ask what it risks, and how little sharing is enough.',
       },
     ],
     takeaway:

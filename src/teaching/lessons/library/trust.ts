@@ -32,7 +32,7 @@ export const trust: BuiltInLesson = {
     steps: [
       {
         title: 'Different skills',
-        text: 'Tasks have four kinds of part, A to D. Two teams have specialists: “By skill” gives a part to the best idle worker, and “First free” to any. The third team has only “Generalists”.',
+        text: 'Tasks have four kinds of part, A to D. Two teams have specialists: “By skill” gives a part to its expert unless those are busy, and “First free” to any worker. The third team has only “Generalists”.',
         ...fromExample('specialists', {
           changes: busyTeam('skill'),
           label: 'By skill',
@@ -48,7 +48,7 @@ export const trust: BuiltInLesson = {
           prompt: 'How much of the specialists’ lead over generalists survives without assignment by skill?',
           options: ['All of it', 'Most of it', 'Less than half'],
           answer: 2,
-          picture: 'stage',
+          picture: 'network',
           explanation:
             'In steps correct, “By skill” is over 10 points ahead, but “First free” does hardly better than “Generalists”. A specialist helps only on its own kind of part.',
         },
