@@ -9,6 +9,7 @@ const { noticeStore } = await import('../../../src/app/common/store/notices.ts')
 const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
 const { findItem } = await import('../../../src/app/common/store/work/items.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
+const versions = await import('../../../src/app/lessons/store/handedOut.ts');
 const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/store/identity.ts');
 const { inheritProgress } = await import('../../../src/app/lessons/store/inheritProgress.ts');
 const { formerProgressKey } = await import('../../../src/app/lessons/store/progress.ts');
@@ -50,12 +51,12 @@ describe('a draft', () => {
       const { lesson: own } = draftOf(id);
       const step = { ...own.steps[0], prediction: { ...own.steps[0].prediction!, ...change } };
       drafts.saveDraft(id, { ...own, steps: [step] });
-      return drafts.findUnsettledQuestion(draftOf(id), step) !== undefined;
+      return versions.findUnsettledQuestion(draftOf(id), step) !== undefined;
     }
     expect(isAskedAfter({ prompt: 'Wich one?' })).toBe(false);
-    drafts.handOut(draftOf(id).lesson);
+    versions.handOut(draftOf(id).lesson);
     expect([{ answer: 0 }, { prompt: 'Which?' }].map(isAskedAfter)).toEqual([false, true]);
-    drafts.settleQuestion(id, 0, true);
+    versions.settleQuestion(id, 0, true);
     expect([{ prompt: 'Which one?' }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([
       false,
       true,

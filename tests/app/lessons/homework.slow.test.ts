@@ -13,6 +13,7 @@ const results = await import('../../../src/app/lessons/results/store/classResult
 const { toGradebook } = await import('../../../src/app/lessons/results/store/grades.ts');
 const { verifySolution } = await import('../../../src/app/lessons/results/store/verify.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
+const versions = await import('../../../src/app/lessons/store/handedOut.ts');
 const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
 const { openLesson, packLessonFile } = await import('../../../src/app/lessons/store/openLesson.ts');
 const { SKIPPED } = await import('../../../src/app/lessons/store/progress.ts');
@@ -76,7 +77,7 @@ class Lecturer {
   }
 
   share(): void {
-    drafts.handOut(this.lesson);
+    versions.handOut(this.lesson);
     this.handedOut.push(this.lesson);
     for (const step of this.lesson.steps) this.keys.set(questionOf(step), step.prediction!.answer);
   }
@@ -92,7 +93,7 @@ class Lecturer {
       save({ steps: lesson.steps.with(index, { ...step, prediction: { ...step.prediction!, ...change } }) });
     function reword(id: string, prompt: string, isSame: boolean): void {
       ask({ prompt });
-      drafts.settleQuestion(id, index, isSame);
+      versions.settleQuestion(id, index, isSame);
     }
     pick(chance, [
       () => reword(this.draftId, `${questionOf(step)} which, ${name}?`, true),

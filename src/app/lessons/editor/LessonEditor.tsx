@@ -3,15 +3,8 @@ import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import {
-  findUnsettledQuestion,
-  handOut,
-  lessonWork,
-  readDraft,
-  saveDraft,
-  selectDraft,
-  settleQuestion,
-} from '../store/drafts.ts';
+import { lessonWork, readDraft, saveDraft, selectDraft } from '../store/drafts.ts';
+import { findUnsettledQuestion, handOut, settleQuestion } from '../store/handedOut.ts';
 import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
 import { dismissNotice } from '../../common/store/notices.ts';

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Prediction } from '../../../teaching/lessons/lesson.ts';
-import { haveOptionsMoved } from '../store/drafts.ts';
+import { haveOptionsMoved } from '../store/handedOut.ts';
 
 interface SameQuestionProps {
   /** The question as it was handed out. */

@@ -1,0 +1,62 @@
+/** The versions of a draft that students may have, and whether their answers still apply to it. */
+import { sort } from 'd3';
+import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
+import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
+import { type Draft, findDraft, listDrafts, saveDraft, writeDraft } from './drafts.ts';
+import { hashWording, identifyLesson } from './identity.ts';
+
+const gradedContentOf = (lesson: Lesson): string =>
+  JSON.stringify([identifyLesson(lesson), lesson.steps.map(({ id, prediction }) => [id, prediction?.id])]);
+
+/** Keeps a version that leaves this browser with its drafts, so that it can be graded whatever is edited later. */
+export function handOut(lesson: Lesson): void {
+  const content = gradedContentOf(lesson);
+  for (const [id, draft] of listDrafts()) {
+    if (draft.lesson.id !== lesson.id) continue;
+    const others = draft.handedOut.filter((version) => gradedContentOf(version) !== content);
+    const handedOut = sort(
+      [{ models: MODEL_REVISION, ...lesson }, ...others],
+      ({ revision = 0 }) => -revision,
+    );
+    writeDraft(id, { ...draft, handedOut, sameQuestions: [] });
+  }
+}
+
+/** Whether an answer, which is stored as a position, would now mean another option. */
+export const haveOptionsMoved = ({ options: before }: Prediction, { options }: Prediction): boolean =>
+  before.length !== options.length ||
+  options.some((option, at) => option !== before[at] && before.includes(option));
+
+/** A step's question as students have it, if it has changed and the author has yet to say whether it is the same. */
+export function findUnsettledQuestion(
+  { handedOut, sameQuestions }: Draft,
+  step: Step,
+): Prediction | undefined {
+  const { id, prediction } = step;
+  const earlier = handedOut
+    .flatMap(({ steps }) => steps)
+    .find((one) => one.id === id && one.prediction?.id === prediction?.id)?.prediction;
+  if (!prediction || !earlier || hashWording(earlier) === hashWording(prediction)) return undefined;
+  const isSettled = sameQuestions.includes(prediction.id ?? '') && !haveOptionsMoved(earlier, prediction);
+  return isSettled ? undefined : earlier;
+}
+
+/** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
+export function settleQuestion(id: string, index: number, isSame: boolean): void {
+  const draft = findDraft(id);
+  const prediction = draft?.lesson.steps[index].prediction;
+  if (!draft || !prediction?.id) return;
+  const { lesson, sameQuestions } = draft;
+  if (isSame) return writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, prediction.id] });
+  const replaced = { ...lesson.steps[index], prediction: { ...prediction, id: undefined } };
+  saveDraft(id, { ...lesson, steps: lesson.steps.with(index, replaced) });
+}
+
+/** A draft's versions for grading, newest first. An unsettled question counts as students have it. */
+export function listGradedVersions(draft: Draft): Lesson[] {
+  const steps = draft.lesson.steps.map((step) => ({
+    ...step,
+    prediction: findUnsettledQuestion(draft, step) ?? step.prediction,
+  }));
+  return [{ ...draft.lesson, steps }, ...draft.handedOut];
+}
