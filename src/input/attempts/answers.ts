@@ -27,7 +27,7 @@ const AFTER_ANSWER_IS = [
   // A number such as "$1,200.50" that does not start a fraction or a power.
   /\$?-?\d[\d,]*(?:\.\d+)?(?![\d/^])/,
   // A short text that ends the reply, unless it states an answer itself.
-  /(?!.*\banswer(?: is\b|\**:))[^*]{1,40}(?=\**\.?$)/,
+  /(?!.{0,40}\banswer(?: is\b|\*{0,2}:))[^*]{1,40}(?=\**\.?$)/,
 ];
 
 /**

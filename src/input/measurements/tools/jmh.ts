@@ -18,7 +18,7 @@ type Result = { line: number; fields: CellRecord };
 
 /** Throughput, average time, sampled time and single-shot time. */
 const MODES = ['thrpt', 'avgt', 'sample', 'ss'];
-const THREADS_IN_NAME = /\d+_?thread|threads?_?\d+/i;
+const THREADS_IN_NAME = /\d{1,9}_?thread|threads?_?\d+/i;
 
 /** Keeps the primary results of the first mode, because the modes' scores measure different things. */
 function tableOfResults(all: readonly Result[], delimiter?: string): CellTable {
