@@ -35,7 +35,8 @@ export function TooFewPoints({ curve, data }: { curve: ColouredCurve; data: Meas
 const sizeNameOf = ({ x }: MeasuredData): string => x.replace(/^(?:parameter_|Param: )/, '');
 
 function unitOf(data: MeasuredData): string {
-  const { unit = '' } = detailOf(data, data.y);
+  // As a unit, "per second" stays out of the subject of a sentence, which may count by the hour.
+  const { unit = data.y.endsWith(' per second') ? 'per second' : '' } = detailOf(data, data.y);
   // A name such as "Requests/sec" is its own unit.
   return unit === data.y ? '' : unit;
 }
@@ -44,7 +45,11 @@ function unitOf(data: MeasuredData): string {
 function subjectOfData(data: MeasuredData): Subject {
   const sizeName = sizeNameOf(data);
   const unit = unitOf(data);
-  const nameWithoutUnit = data.y.replace(`(${unit})`, '').replace(`[${unit}]`, '').trim();
+  const nameWithoutUnit = data.y
+    .replace(`(${unit})`, '')
+    .replace(`[${unit}]`, '')
+    .replace(/ per second$/, '')
+    .trim();
   // A plural name reads as "8 threads", and any other as "n = 8".
   const isPlural = /^[a-z]+s$/i.test(sizeName);
   return {
