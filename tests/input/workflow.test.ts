@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { listNodeFields } from '../../src/app/playground/editors/scene/store/nodeEdits.ts';
 import { scenarioWithData } from '../../src/input/dataScenario.ts';
@@ -151,19 +152,20 @@ describe('a fan-out with a retry', () => {
     C -->|no, retry 25%, max 3| R
     C -->|yes| E([End])`;
 
-  it('takes exactly the times that were typed', () => {
-    const typed = Object.entries({ Plan: '2', 'Research ×N': '10', Write: '4' });
+  it('takes the times that were typed, without a spread', () => {
+    const typed = Object.entries({ Plan: '2', 'Research ×N': '10', Write: '4', 'Good enough?': '0.5' });
     const workflow = typed.reduce(
       (edited, [name, seconds]) => listNodeFields(edited, name, 0)[0].set(seconds),
-      importWorkflow(chart.replace('{Good enough?}', '{x > 1?}')),
+      importWorkflow(chart),
     );
-    const shortestAt = (width: number): number =>
-      Math.min(...simulate(workflow, { width, concurrency: 4 }, 20).map(({ seconds }) => seconds));
-    expect([4, 5, 8, 16].map(shortestAt)).toEqual([16, 26, 26, 46]);
+    const meanAt = (width: number): number =>
+      Math.round(mean(simulate(workflow, { width, concurrency: 4 }, 1000), ({ seconds }) => seconds)!);
+    expect([4, 5, 8, 16].map(meanAt)).toEqual([18, 28, 28, 48]);
   });
 
-  it('reports no guess of a probability that the chart settles', () => {
-    expect(warningsOf(chart)).not.toContain('equal probability');
+  it('reports no guess of a probability or a limit that the chart settles', () => {
+    expect(warningsOf(chart)).not.toMatch(/equal probability|most repeats/);
+    expect(warningsOf(chart.replace(', max 3', ''))).toContain('most repeats');
     expect(warningsOf(chart.replace(' 25%', ''))).toContain('equal probability');
   });
 });

@@ -8,6 +8,7 @@
  */
 import {
   type AssumableField,
+  type Branch,
   END,
   START,
   type Workflow,
@@ -96,21 +97,25 @@ function withStatedBounds(chart: Chart, name: string, { next = [], ...node }: Wo
   const { nodes, links } = chart;
   const otherLinks = links.filter(({ source }) => source !== name);
   const isInLoop = ({ target }: Link): boolean => reachableAlong(otherLinks, [target]).has(name);
+  function findStatedLimit(branch: Branch): string | undefined {
+    // A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit.
+    if (branch.atMost === undefined || branch.p === 1) return undefined;
+    const returning = otherLinks.filter((link) => branch.to.includes(link.source) && isInLoop(link));
+    const labels = [
+      branch.label,
+      nodes.get(name)?.label,
+      ...returning.map(({ label }) => label),
+      ...branch.to,
+    ];
+    return REPEAT_LIMIT.exec(labels.join('\n'))?.[1] ?? findLoopLimit(chart, name, branch.to);
+  }
+  const stated = next.map(findStatedLimit);
+  // Only a limit on the branch itself is sure to be its own.
+  const isSettled = next.every(({ atMost, label = '' }) => atMost === undefined || REPEAT_LIMIT.test(label));
   return {
     ...node,
-    next: next.map((branch) => {
-      // A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit.
-      if (branch.atMost === undefined || branch.p === 1) return branch;
-      const returning = otherLinks.filter((link) => branch.to.includes(link.source) && isInLoop(link));
-      const labels = [
-        branch.label,
-        nodes.get(name)?.label,
-        ...returning.map(({ label }) => label),
-        ...branch.to,
-      ];
-      const stated = REPEAT_LIMIT.exec(labels.join('\n'))?.[1] ?? findLoopLimit(chart, name, branch.to);
-      return stated ? { ...branch, atMost: Number(stated) } : branch;
-    }),
+    ...(isSettled && node.assumed && { assumed: node.assumed.filter((field) => field !== 'loop') }),
+    next: next.map((branch, i) => (stated[i] ? { ...branch, atMost: Number(stated[i]) } : branch)),
   };
 }
 

@@ -61,7 +61,7 @@ function listOpenPoints({ links, isDiamond }: Chart, { nodes }: Workflow, name: 
       !findReached(nodes).has(name) ||
       (listTargets(nodes.start).includes(name) && findReached(nodes).size < NAMES.length),
     loop: next.some(({ atMost, p }) => atMost !== undefined && p !== 1),
-    next: next.length > 1 && next.some(({ p }) => p === undefined),
+    next: next.filter(({ p }) => p === undefined).length > 1,
     join: join !== undefined,
     optional: own.some(({ target, arrow }) => !targets.includes(target) || !arrow.endsWith('>')),
   };
