@@ -3,10 +3,9 @@ import { originalOf } from './links/exampleLink.ts';
 import { withoutFormerRange } from './links/formerRanges.ts';
 import type { PlaygroundDocument, RunSpec, ScalingSettings } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
-import { runsOf } from './designs.ts';
+import { locateDesigns, runsOf } from './designs.ts';
 import { commandsWithout, runDifferences } from './differences.ts';
 import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
-import { runLabels } from './lineup.ts';
 import { showsCurve } from './presentation.ts';
 import { switchCommands } from './switches.ts';
 
@@ -126,11 +125,12 @@ export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocumen
   const original = originalOf(document);
   if (!original || original.view.duration !== document.view.duration) return false;
   if (original.pinned.length !== document.pinned.length || hasOtherExperiment(document)) return false;
-  const labels = runLabels(catalog, document);
-  const originalLabels = runLabels(catalog, original);
-  return runsOf(original).every((base, index) => {
-    // Editing a pinned run makes it the first.
-    const position = labels.indexOf(originalLabels[index]);
-    return position >= 0 && runDifferences(catalog, runsOf(document)[position], base).length === 0;
-  });
+  const runs = runsOf(document);
+  // The shipped headline would lack a name that the user has typed.
+  if (runs.some(({ name }) => name !== undefined)) return false;
+  const positions = original.pinned.length > 0 ? locateDesigns(document) : [0];
+  return runsOf(original).every(
+    (base, design) =>
+      positions[design] >= 0 && runDifferences(catalog, runs[positions[design]], base).length === 0,
+  );
 }

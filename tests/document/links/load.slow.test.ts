@@ -76,7 +76,7 @@ describe('examples', () => {
 
   it('leaves a bare id to the question that shares it', () => {
     const shared = examples.map(({ id }) => id).filter((id) => questionIds.includes(id));
-    expect(shared).toHaveLength(8);
+    expect(shared).toHaveLength(10);
     for (const text of shared.flatMap((id) => [id, `#${id}`])) {
       const { document, question } = loadLink(text);
       expect(question, text).toBeDefined();
