@@ -1,10 +1,11 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import { useStore } from 'zustand';
 import { bringIntoView } from '../common/hostPage.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Exercise } from '../../teaching/lessons/lesson.ts';
-import { EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
+import { draftStore, EXERCISE_PREFIX, findEarlierSource } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
 import { showError } from '../common/store/errors.ts';
@@ -84,6 +85,7 @@ export function ExercisePanel({
   const isOwn = source !== starter && source !== exercise.solution;
   const wasOwnReplaced = replaced !== null && replaced !== starter;
   const canGoBack = !isOwn && wasOwnReplaced && replaced !== source;
+  const earlier = useStore(draftStore, (drafts) => findEarlierSource(drafts, EXERCISE_PREFIX + stepId));
   function replaceProgram(program: string): void {
     if (isOwn || replaced === null) setReplaced(source);
     if (program === exercise.solution) onWork({ kind: 'sawSolution' });
@@ -125,6 +127,11 @@ export function ExercisePanel({
           source !== exercise.solution &&
           replaceButton('Show a solution', exercise.solution)}
         {canGoBack && replaceButton('Back to my program', replaced)}
+        {!canGoBack && earlier !== undefined && earlier !== source && (
+          <button type="button" className="button" onClick={() => editor.restore(earlier)}>
+            Restore my earlier program
+          </button>
+        )}
       </div>
     </div>
   );

@@ -110,3 +110,18 @@ test('Undo in Code stops at the start of the open draft, and drafts have names t
   await programIn(page).press('Control+End');
   await expect(programIn(page)).toContainText('// First');
 });
+
+test('the program that Start again replaced can be restored after a reload', async ({
+  lab,
+  playground,
+  page,
+}) => {
+  await lab.open('lessons/programming/1');
+  await appendLine(page, '// Mine');
+  await playground.click('Start again');
+  await programIn(page).press('Space');
+  await page.reload();
+  await playground.click('Restore my earlier program');
+  await programIn(page).press('Control+End');
+  await expect(programIn(page)).toContainText('// Mine');
+});
