@@ -11,7 +11,9 @@ import { navigate } from '../common/store/route.ts';
 import { PresenterTools, type QrTarget } from '../share/PresenterTools.tsx';
 import { HeaderAction, MainMenuItems } from '../common/HeaderActions.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
-import { ShareLesson } from './ShareLesson.tsx';
+import { Lazy } from '../common/Lazy.tsx';
+
+const loadShare = async () => (await import('./ShareLesson.tsx')).ShareLesson;
 
 interface LessonActionsProps {
   id: string;
@@ -60,7 +62,7 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
       )}
       <HeaderAction label="Share" onSelect={share} />
       <HeaderAction label="Present" onSelect={present} />
-      {isSharing && <ShareLesson {...props} onClose={() => setSharing(false)} />}
+      {isSharing && <Lazy load={loadShare} props={{ ...props, onClose: () => setSharing(false) }} />}
     </>
   );
 }

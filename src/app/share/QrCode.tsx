@@ -1,8 +1,10 @@
-import { QRCodeSVG } from 'qrcode.react';
 import type { ReactNode } from 'react';
 import { linkWarnings, MAX_QR_LENGTH } from './store/links.ts';
 import { formatNumber } from '../common/format.ts';
+import { Lazy } from '../common/Lazy.tsx';
 import './share.css';
+
+const loadCode = async () => (await import('qrcode.react')).QRCodeSVG;
 
 export function LinkWarnings({ url }: { url: string }): ReactNode {
   return linkWarnings(url).map((warning) => (
@@ -21,5 +23,7 @@ export function QrCode({ url }: { url: string }): ReactNode {
         {formatNumber(MAX_QR_LENGTH)}. Send the link or a file instead.
       </p>
     );
-  return <QRCodeSVG className="share-qr" value={url} marginSize={4} title="QR code" />;
+  return (
+    <Lazy load={loadCode} props={{ className: 'share-qr', value: url, marginSize: 4, title: 'QR code' }} />
+  );
 }
