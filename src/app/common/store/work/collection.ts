@@ -178,7 +178,7 @@ unsavedStore.subscribe((unsaved, previous) => {
 
 /** Makes the browser ask before a reload, an update or closing the tab, whenever that would discard something. */
 export const askBeforeUnload = (wouldDiscard: () => boolean): void =>
-  addEventListener('beforeunload', (event) => {
+  window.addEventListener('beforeunload', (event) => {
     if (wouldDiscard()) event.preventDefault();
   });
 
