@@ -6,7 +6,7 @@ import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { unavailableReason } from '../../src/document/availability.ts';
 import { listChoices } from '../../src/document/choices.ts';
-import { locateOption } from '../../src/document/comparison.ts';
+import { locateOption, toggleOption } from '../../src/document/comparison.ts';
 import { settingsOf } from '../../src/document/givenLabels.ts';
 import { controlsOf, showsCurve } from '../../src/document/presentation.ts';
 import { withStartingValues } from '../../src/document/settle.ts';
@@ -42,7 +42,8 @@ async function editAtRandom(id: string, seed: number) {
   const steps: string[] = [];
   for (const _ of range(seed)) {
     const { scenario, display } = document;
-    const path = pick(controlsOf(catalog, example.document));
+    const setting = settingsOf(catalog, document);
+    const path = pick(controlsOf(catalog, example.document).filter((one) => setting(one) !== undefined));
     // The slider's upper end would take minutes.
     const value = pick(otherValues(example, path).slice(0, 2));
     const fault = pick(
@@ -57,6 +58,17 @@ async function editAtRandom(id: string, seed: number) {
       ['keep', keep],
     ];
     if (fault) edits.push([`add ${fault.id}`, (before) => addFault(before, fault.id)]);
+    const list = listChoices(catalog, scenario).at(0);
+    const option = pick(
+      list?.options.filter(
+        (one) => !one.isFurther && locateOption(catalog, document, list.path, one.id) < 0,
+      ) ?? [],
+    );
+    if (list && option)
+      edits.push([
+        `tick ${option.id}`,
+        (before) => toggleOption(catalog, before, { path: list.path }, option.id),
+      ]);
     if (switched) edits.push([`flip ${switched}`, (before) => flip(before, switched)]);
     // Most other edits end an example's own sentence, so a lone edit is always a control's.
     const [step, edit] = seed === 1 ? edits[0] : pick(edits);

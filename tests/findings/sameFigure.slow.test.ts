@@ -1,4 +1,5 @@
 /** After an edit, the headline is about the runs and the curve that the page shows. */
+import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { followCommands } from '../../src/document/linkedRuns.ts';
@@ -45,6 +46,14 @@ describe('the headline', { timeout: 120_000 }, () => {
     const { text, seeds } = await headlineOf(tweak(withCommands('scale-free-gossip', ...cuts), 'agents', 12));
     expect(seeds).toBe(1);
     expect(text).toMatch(/ and 75%/);
+  });
+
+  it('says how far a rumour gets in a divided network, and not how long the run was', async () => {
+    const groups = range(100).map((agent) => Math.floor(agent / 50));
+    const { text } = await headlineOf(
+      withCommands('small-world-gossip', { time: 0, do: 'partition', groups }),
+    );
+    expect(text).toMatch(/ coverage is 50% in both runs\.$/);
   });
 
   it('does not say that everyone is reached in a drawn network with an island', async () => {

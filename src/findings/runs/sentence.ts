@@ -20,6 +20,7 @@ import { settingsOf } from '../../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../../document/presentation.ts';
 import { lineupOf } from '../../document/lineup.ts';
+import { isAltered } from '../../document/settle.ts';
 import type { Scores } from '../scores.ts';
 import { stateMetric } from './anyMetric.ts';
 import type { Figure } from './figure.ts';
@@ -172,7 +173,9 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
   const stop = describeStop(evidence);
   if (stop) return { text: stop };
   const leading = chartsOf(catalog, document).find((chart) => results[0].describe(chart));
-  const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
+  // A main figure may be the time to a goal that an altered run never reaches, and would then be the run's length.
+  const hasMainFigure = document.pinned.length > 0 && !isAltered(document);
+  const general = [hasMainFigure ? mainFigureOf(document) : undefined, leading]
     .filter((id) => id !== undefined)
     .map((id) => stateAnyMetric(evidence, id));
   const faults = nameSharedFaults(catalog, document);
