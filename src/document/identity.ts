@@ -25,6 +25,10 @@ function findFreeId({ aside = [], view }: PlaygroundDocument, runs: readonly Pin
 export const hasAuthorsId = ({ design }: PinnedRun): boolean =>
   design !== undefined && !/^run \d+$/.test(design);
 
+/** Whether a document compares designs that an author has arranged, although it is no example. */
+export const hasOwnDesigns = (document: PlaygroundDocument): boolean =>
+  document.example === undefined && document.display !== undefined && hasAuthorsId(document);
+
 /**
  * Each of the document's runs with the id and the own settings of the design that it started as. The designs of an
  * example thus keep what the example contrasts, even in a link in which their values have become equal.

@@ -97,7 +97,6 @@ export type CurveLayer =
   | { kind: 'law'; label: string; x: readonly number[]; y: readonly number[] }
   /** A horizontal line, such as the demand. */
   | { kind: 'level'; label: string; y: number }
-  | { kind: 'guess'; x: number; y: number }
   /** The sizes at which some line has no point, because its runs failed or did not finish. */
   | { kind: 'unfinished'; sizes: readonly { x: number; colour: Named['colour'] }[]; note: string };
 

@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { formatFixed, formatMoney, formatNumber, formatRounded } from '../../src/engine/contract/format.ts';
 import { formatRoughly } from '../../src/document/format.ts';
-import { formatMetricValue, sharedMagnitude } from '../../src/analysis/studies/sweep/format.ts';
 import { formatQuantity } from '../../src/app/common/format.ts';
 import { formatCost } from '../../src/traces/display.ts';
 
@@ -15,22 +14,12 @@ it.each([
   [1234.5, '$1,235'],
   [-2.5, '−$2.50'],
   [Number.NaN, '–'],
-])('writes %s dollars as %s in charts, questions and traces', (dollars, text) => {
-  expect([
-    formatMoney(dollars),
-    formatQuantity(dollars, '$'),
-    formatMetricValue({ id: 'cost', label: 'Cost', unit: '$' }, dollars),
-    formatCost(dollars),
-  ]).toEqual([text, text, text, text]);
-});
-
-it.each([
-  ['s', [0.0123, 0.25, Number.NaN], ['12.3 ms', '250 ms', '–']],
-  ['s', [0.8, 1.2], ['0.8 s', '1.2 s']],
-  ['B', [500_000, 2_500_000], ['0.5 MB', '2.5 MB']],
-])('writes a question’s values in one multiple of %s: %j', (unit, values, texts) => {
-  const metric = { id: 'cost', label: 'Cost', unit };
-  expect(values.map((value) => formatMetricValue(metric, value, sharedMagnitude(values)))).toEqual(texts);
+])('writes %s dollars as %s in charts and traces', (dollars, text) => {
+  expect([formatMoney(dollars), formatQuantity(dollars, '$'), formatCost(dollars)]).toEqual([
+    text,
+    text,
+    text,
+  ]);
 });
 
 it('rounds a quoted figure in the unit that it is shown in', () => {

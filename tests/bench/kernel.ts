@@ -12,13 +12,7 @@ import { compareLists } from './rows/lists.ts';
 import { engineMemory, longSession, recordingMemory } from './rows/memory.ts';
 import { churnCost, pushPull, recordingCost } from './rows/pushPull.ts';
 import { tabularQLearning } from './rows/qLearning.ts';
-import {
-  allQuestions,
-  firstQuestionCurve,
-  firstQuestionMap,
-  slowestQuestions,
-  teamRun,
-} from './rows/questions.ts';
+import { firstQuestionCurve, firstQuestionMap, teamRun } from './rows/questions.ts';
 import { rankSavings } from './rows/replay.ts';
 import { rewind } from './rows/rewind.ts';
 import { workflowCurve } from './rows/workflow.ts';
@@ -36,7 +30,6 @@ const headline: Rows = {
   recording: recordingCost,
   'recording-memory': recordingMemory,
   curve: firstQuestionCurve,
-  questions: slowestQuestions,
   attempts: attemptsTable,
   workflow: workflowCurve,
   process: processSpeed,
@@ -44,7 +37,6 @@ const headline: Rows = {
 };
 
 const extra: Rows = {
-  'questions-all': allQuestions,
   'examples-recording': exampleRecordingCost,
   'session-memory': longSession,
   rewind,

@@ -61,6 +61,10 @@ export class Lab {
   get headline() {
     return this.page.getByRole('heading', { level: 1 });
   }
+  /** The Playground's headline, once it is that of the present settings. */
+  get finding() {
+    return this.page.locator('.playground-result[data-stale=false]');
+  }
   get answer() {
     return this.page.getByRole('status', { name: 'Answer' });
   }

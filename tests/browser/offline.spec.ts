@@ -26,11 +26,10 @@ test('the page works offline after the first visit', async ({ lab, page, context
   await context.setOffline(true);
   await page.reload();
   await lab.open('analysts?agents=5');
-  await expect(lab.answer).toContainText('No. Independent forecasts beats');
+  await expect(lab.finding).toContainText('Independent forecasts beats');
   // The workers are cached too, so a changed scenario can be measured.
   await lab.open('analysts?agents=10&environment.limit=5');
-  await expect(page.getByText('Modified.')).toBeVisible();
-  await expect(lab.answer.locator('[data-stale=false]')).toContainText(' beats ');
+  await expect(lab.finding).toContainText(' beats ');
   await lab.open('overview');
   await expect(page.locator('.miniature')).toHaveCount(6);
   await context.setOffline(false);
@@ -121,7 +120,7 @@ for (const keeps of ['nothing', 'anything'] as const) {
       await nextReleaseCached(page);
       // This loads a chunk that the server no longer has.
       await lab.open('leader?scale=map');
-      await expect(lab.answer).toContainText(/Timeout .* beats Timeout/);
+      await expect(lab.finding).toContainText(/Timeout .* beats Timeout/);
 
       await lab.button('Reload').click();
       await expect(script).not.toHaveAttribute('src', old ?? '');

@@ -2,12 +2,12 @@ import { describe, expect, it } from 'vitest';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { plainText } from '../../src/content/examples/finding.ts';
 import type { Causes } from '../../src/findings/why/causes.ts';
-import { wordCause, wordSideEffect } from '../../src/findings/why/summary.ts';
+import { wordCause } from '../../src/findings/why/summary.ts';
 import { listChanges, undoChanges } from '../../src/document/changes.ts';
 import { scenarioDifferences } from '../../src/document/differences.ts';
 import { applySettings, blankDocument } from '../../src/document/presentation.ts';
 import { catalog, findExample } from '../app/playground/tweaks.ts';
-import { type Cell, causesOf, contestOf, designOf, PERCENT, trialOf } from './trials.ts';
+import { type Cell, causesOf, contestOf, designOf } from './trials.ts';
 
 describe('the ranking of changes', () => {
   const lineOf = (causes: Causes): string => plainText(wordCause(causes, { place: '8 agents' }));
@@ -55,18 +55,6 @@ describe('the ranking of changes', () => {
 
   it('does not call a change harmless whose trials are missing', () => {
     expect(lineOf(causesOf(90, 90, { A: [], B: [90, 90] }))).toBe('');
-  });
-
-  it('gives the price of faults that seem to help, and of no others', () => {
-    const details = [{ id: 'alarms', label: 'False alarms', unit: '' }];
-    const [helped, harmed] = [80, 20].map((score) => {
-      const [before, now] = [trialOf(50, { alarms: 2 }), trialOf(score, { alarms: 30 })];
-      return wordSideEffect(contestOf({ A: { ...designOf(50, score), before, now } }), {
-        details,
-        rules: PERCENT,
-      });
-    });
-    expect([helped, harmed]).toEqual(['But faults raise false alarms from 2 to 30.', undefined]);
   });
 
   it('ranks by size whatever the sign, and calls a small change unclear', () => {

@@ -86,11 +86,10 @@ export function findWidening(commit: string): Widening {
     results,
     edits: findEdits(subject, changed, importers),
   });
-  const answered = subjects.question.ids.filter((id) => changed.includes(`public/answers/${id}.json`));
   const changes = {
     module: describe('module', listNewResults('module', before, after)),
     example: describe('example', listNewResults('example', before, after)),
-    question: describe('question', answered),
+    question: describe('question', []),
     lesson: describe('lesson', []),
   };
   changes.example.edits = { ...findExamplesUsing(changes.module.edits), ...changes.example.edits };

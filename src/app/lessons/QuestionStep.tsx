@@ -2,11 +2,17 @@ import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { questionPageOf } from '../../document/links/questionPage.ts';
 import type { Step } from '../../teaching/lessons/lesson.ts';
+import shippedCurves from '../../teaching/lessons/curves.json';
+import type { ShippedCurves } from '../../findings/points/shipped.ts';
+import { resultStore } from '../results/workers.ts';
 import { presentingStore } from '../common/store/presentation.ts';
 import { FittedText } from '../playground/frame/present/FittedText.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { QuestionReport, QuestionStage } from '../share/QuestionStage.tsx';
 import { questionHost } from './lessonHost.ts';
+
+// The questions of the built-in lessons have their points here.
+resultStore.addShipped(shippedCurves as unknown as ShippedCurves);
 
 interface QuestionStepProps {
   controller: PlaygroundController;

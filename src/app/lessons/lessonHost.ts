@@ -29,8 +29,9 @@ export function lessonHost({ controls, challenge, actions }: Step, phase: StepPh
   };
 }
 
-/** A question's own curve gives the verdict, so only the runs' figures wait for it. */
+/** A question's step has its headline. Its curve gives the verdict, so only the runs' figures wait for it. */
 export function questionHost(step: Step, isWaiting: boolean): Host {
   const host = lessonHost(step, 'open');
-  return { ...host, curve: 'always', parts: isWaiting ? without(host.parts, 'figures') : host.parts };
+  const parts = isWaiting ? without(host.parts, 'figures') : host.parts;
+  return { ...host, curve: 'always', parts: [...parts, 'headline'] };
 }

@@ -10,7 +10,7 @@ export type Part =
   | 'lesson'
   /** The sliders that are on offer, and the Faults menu. */
   | 'controls'
-  /** The answer in words. A question has its own in every host. */
+  /** The answer in words. */
   | 'headline'
   /** The results in the runs' headers. Their room is kept without them. */
   | 'figures'

@@ -11,8 +11,6 @@ export interface OwnFooter {
   settings?: readonly string[];
   /** All the words before the link. */
   method?: string;
-  /** Of the link. */
-  fragment?: string;
 }
 
 /** What the components that are mounted for a slide have reported. Its pictures are found by their elements. */

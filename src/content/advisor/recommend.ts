@@ -1,5 +1,6 @@
 /** The advisor's decision: which simulated team design to recommend, by success, cost and time. */
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
+import type { Design, Question } from '../questions/question.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
 import {
   PERCENT_MARGIN,
@@ -8,7 +9,8 @@ import {
   relate,
   relateEstimates,
 } from '../../analysis/statistics/relation.ts';
-import { allDesigns, type Sample, type Sweep } from '../../analysis/studies/sweep/sweep.ts';
+import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
+import { allDesigns } from '../questions/setting.ts';
 
 /** Costs, and times, count as equal within this many percent. */
 export const TIE_PERCENT = 5;
@@ -78,7 +80,7 @@ export function costOf(
 }
 
 function toCandidate(
-  design: Sweep['designs'][number],
+  design: Design,
   agents: number,
   { outcomes, means }: Sample,
   inputs: AdvisorInputs,
@@ -105,10 +107,14 @@ function toCandidate(
 }
 
 /** Every simulated design that gets anything done, the most successful first. */
-export function listCandidates(sweep: Sweep, samples: readonly Sample[], inputs: AdvisorInputs): Candidate[] {
-  const measured = allDesigns(sweep).flatMap((design) => {
+export function listCandidates(
+  question: Question,
+  samples: readonly Sample[],
+  inputs: AdvisorInputs,
+): Candidate[] {
+  const measured = allDesigns(question).flatMap((design) => {
     // The other designs are the single-agent baselines.
-    const isTeam = sweep.designs.includes(design);
+    const isTeam = question.designs.includes(design);
     return samples
       .filter((sample) => sample.design === design.id)
       .map((sample) => toCandidate(design, isTeam ? (sample.at ?? 1) : 1, sample, inputs));

@@ -24,7 +24,7 @@ export function fragmentOf(link: string): string {
 
 /**
  * A question's link with the seed of its runs, since the page and the command line have different defaults. A bare id
- * opens with the guess, which a key then has to say.
+ * has defaults of its own, for which the key `guess` then stands.
  */
 export function withQuestionSeed(link: string, seed: number): string {
   const { name, query } = splitFragment(link);

@@ -118,8 +118,7 @@ function withoutRepeatedNames(facts: Facts, earlier: Wording): Facts {
   return isNamed ? { ...facts, topic: { ...topic, shortName: 'this figure' } } : facts;
 }
 
-/** `reply` answers the page's title, and comes first. */
-export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
+export function wordGeneral(facts: Facts): GeneralHeadline {
   const ranked = rankDesigns(facts);
   const compared = chooseCompared(facts, ranked);
   const contest = compared.length > 1 ? findContest(facts, compared) : undefined;
@@ -133,7 +132,6 @@ export function wordGeneral(facts: Facts, reply?: string): GeneralHeadline {
   // Beside two figures, that neither design is ahead would read as a contradiction.
   const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
   const before = dropEmpty([
-    say`${reply}`,
     wordIgnoredLies(facts) ?? wordUnranked(facts),
     failure ?? figures,
     idleAxis,

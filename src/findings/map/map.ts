@@ -1,4 +1,4 @@
-/** The map of “When?”: the results of every design over a grid of two settings, whatever their source. */
+/** The map of “When?”: the results of every design over a grid of two settings. */
 import { max, min } from 'd3';
 import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import { formatPlotted } from '../../document/format.ts';
@@ -32,8 +32,6 @@ export interface MapColumns {
 export interface MapDesign {
   label: string;
   colourIndex: number;
-  /** It plays by other rules, and is nobody's rival. */
-  unranked?: boolean;
 }
 
 /** One design in one cell. `half` is the half-width of the mean's interval. Both are NaN if there is no result. */
@@ -60,7 +58,7 @@ export interface CellPlace {
 }
 
 export interface DesignMap {
-  measure: Pick<SweepMetric, 'label' | 'unit' | 'better' | 'isNeutral' | 'margin'>;
+  measure: Pick<SweepMetric, 'label' | 'unit' | 'better' | 'isNeutral'>;
   designs: readonly MapDesign[];
   /** The design whose values are shaded. Absent: each cell has its winner's colour. */
   shaded?: number;
@@ -85,7 +83,7 @@ export const winnerOf = ({ verdict }: MapCell): number | undefined =>
 export interface Lead {
   own: number;
   rival: number;
-  /** False for a percentage, for a measure with a margin for ties, and unless both means are positive. */
+  /** False for a percentage, and unless both means are positive. */
   isRatio: boolean;
   /** The difference, or the logarithm of the ratio. */
   size: number;
@@ -95,11 +93,11 @@ export interface Lead {
 export function leadIn({ measure, designs }: DesignMap, cell: MapCell): Lead | undefined {
   const winner = winnerOf(cell);
   if (winner === undefined) return undefined;
-  const others = designs.map(({ unranked }, i) => (unranked || i === winner ? NaN : meanIn(cell, i)));
+  const others = designs.map((_, i) => (i === winner ? NaN : meanIn(cell, i)));
   const rival = measure.better === 'more' ? max(others) : min(others);
   if (rival === undefined) return undefined;
   const own = meanIn(cell, winner);
-  const isRatio = measure.unit !== '%' && measure.margin === undefined && Math.min(own, rival) > 0;
+  const isRatio = measure.unit !== '%' && Math.min(own, rival) > 0;
   return { own, rival, isRatio, size: Math.abs(isRatio ? Math.log(own / rival) : own - rival) };
 }
 

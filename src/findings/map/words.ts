@@ -68,10 +68,9 @@ export function describeCell(map: DesignMap, { row, column }: CellPlace): string
 
 /** "Mean of 6 runs", with the key to the shades. */
 export function describeShades(map: DesignMap, hasHalfwayGap: boolean): string {
-  const { measure, cells, shaded, designs } = map;
+  const { measure, cells, shaded } = map;
   const seeds = max(cells.flat(), ({ results }) => max(results, (result) => result?.seeds)) ?? 0;
-  const runs = seeds > 1 ? `Mean of ${seeds} runs` : 'One run';
-  const basis = shaded !== undefined && designs.length > 1 ? `${runs} of ${designs[shaded].label}` : runs;
+  const basis = seeds > 1 ? `Mean of ${seeds} runs` : 'One run';
   if (hasHalfwayGap) return `${basis}; the line is at 50%`;
   if (shaded !== undefined) return `${basis}; deeper is ${nameAdvantage(map)}`;
   const hasGrey = cells.flat().some(({ verdict }) => verdict && verdict.kind !== 'winner');

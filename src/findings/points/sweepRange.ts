@@ -94,17 +94,13 @@ export function rangeValues({ from, to, steps, log }: SweepRange, param: NumberP
   return [...new Set(values)].toSorted((a, b) => a - b);
 }
 
-/** The sweep axis of a parameter. In its `phrase`, "#" stands for the value. */
+/** The sweep axis of a parameter. */
 export function parameterAxis(range: SweepRange, param: NumberParam): Axis {
   const unit = param.percent ? '%' : param.unit;
-  const amount = param.percent ? '#%' : `# ${unit ?? ''}`.trim();
   return {
     path: range.path,
     label: unit ? `${param.label} (${unit})` : param.label,
     values: rangeValues(range, param),
     displayFactor: param.percent ? 100 : 1,
-    ...(range.path === 'agents'
-      ? { phrase: '# agents', singular: '1 agent' }
-      : { phrase: `${param.label} at ${amount}` }),
   };
 }

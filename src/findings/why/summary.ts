@@ -1,9 +1,6 @@
-/** What the trials of a visitor's changes come to: the line under the headline, and a fault's side effect. */
-import { least, mean } from 'd3';
-import { inSentence } from '../../analysis/studies/sweep/format.ts';
+/** What the trials of a visitor's changes come to: the line under the headline. */
 import { named, say, type Wording } from '../../content/examples/finding.ts';
-import { formatPlotted } from '../../document/format.ts';
-import { dropGlosses, lookAlike } from '../phrases.ts';
+import { dropGlosses } from '../phrases.ts';
 import { type Causes } from './causes.ts';
 import { hasEffect, type RankedChange } from './ranking.ts';
 import { countFinished, type TrialSetup } from './trials.ts';
@@ -37,25 +34,4 @@ export function wordCause(causes: Causes, { place }: Pick<TrialSetup, 'place'>):
   return stopsRuns && harmful.length > 0
     ? say`Fewer runs${design && say` of ${design}`} have a result with ${list(harmful)}`
     : say`Biggest effect${biggest.length > 1 && 's'}${design && say` on ${design}`}: ${list(biggest)}`;
-}
-
-/** Faults that seem to improve a result have a price elsewhere, as false suspicions make a detector look quick. */
-export function wordSideEffect(
-  { designs: [own] }: Causes,
-  { details = [], rules }: Pick<TrialSetup, 'details' | 'rules'>,
-): string | undefined {
-  const { before, now, changes, isGapClear, basis } = own;
-  const isGain = Number(mean(now.outcomes)) > Number(mean(before.outcomes)) === (rules.better === 'more');
-  const isByFault = changes.some(
-    ({ change, isClear, effect }) =>
-      isClear && effect > 0 && change.differences[0].path.startsWith('faults.'),
-  );
-  if (basis !== 'mean' || !isGapClear || !isGain || !isByFault) return undefined;
-  const raised = details
-    .map((metric) => ({ metric, from: before.means[metric.id], to: now.means[metric.id] }))
-    .filter(({ from, to }) => to > from && !lookAlike(from, to));
-  const most = least(raised, ({ from, to }) => from / to);
-  if (!most) return undefined;
-  const [from, to] = [most.from, most.to].map((value) => formatPlotted(value, most.metric.unit));
-  return `But faults raise ${inSentence(most.metric.label)} from ${from} to ${to}.`;
 }

@@ -12,7 +12,6 @@ const KINDS = {
     curves: bundled('curves'),
     headlines: bundled('headlines'),
     answers: bundled('answers'),
-    sure: bundled('sure'),
     screenshot: unbundled('src/node/generate/commands/screenshot.ts'),
     reference: ['node_modules/vitest/vitest.mjs', 'run', 'tests/reference', '--update'],
   },
@@ -38,7 +37,7 @@ if (script) {
   if (kind === 'screenshot') runNode(['node_modules/vite/bin/vite.js', 'build', '--logLevel=warn']);
   runNode([...script, ...options]);
 } else if (task === 'generate') {
-  // Without a kind, the words are the ids of examples and questions.
+  // Without a kind, the words are the ids of examples.
   runNode([...bundled('generate'), ...words]);
 } else {
   console.error(`${task}: ${kind ?? 'no kind'}; expected one of ${Object.keys(KINDS[task]).join(', ')}`);

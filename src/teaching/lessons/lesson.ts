@@ -15,9 +15,9 @@ export const MAX_TEXT_LENGTH = 4000;
 /** A Playground or question state, and how much of its interface is shown. It has exactly one of the two states. */
 export interface Stage {
   playground?: PlaygroundDocument;
-  /** A question link. A bare id starts with the question's own guess. */
+  /** A question link. */
   question?: string;
-  /** The id of the one design that a question's Curve and headline cover. Default: all. */
+  /** The id of the one design of a question to show. Default: all. */
   design?: string;
   /** Default: all. */
   views?: readonly string[];

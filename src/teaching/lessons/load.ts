@@ -28,7 +28,8 @@ import {
 } from './lesson.ts';
 import { PACKED_PREFIX, type WrittenLesson } from './links.ts';
 import { findQuestion } from '../../document/links/questionLookup.ts';
-import { questionControls, questionViews } from './questionControls.ts';
+import { questionViews } from '../../document/links/questionLink.ts';
+import { questionControls } from './questionControls.ts';
 import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
 import { presetControls } from '../../content/schema/presets.ts';
 

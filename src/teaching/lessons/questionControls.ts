@@ -1,8 +1,5 @@
-/** What a lesson step can show of a question: its views and its controls. */
 import { findQuestion } from '../../document/links/questionLookup.ts';
 import { questionPageOf } from '../../document/links/questionPage.ts';
-
-export const questionViews = ['run', 'curve', 'map'] as const;
 
 /** The controls that a step can show for a question. Null for questions with a page of their own, which is shown whole. */
 export function questionControls(link: string): { id: string; label: string }[] | null {

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { listUnrelatedRuns } from '../../../src/app/playground/compare/store/panes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
-import { defaultSetting } from '../../../src/content/questions/setting.ts';
+import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
 import { hasCurve } from '../../../src/findings/points/setup.ts';
@@ -11,20 +11,14 @@ import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { stubBrowser } from '../fakeBrowser.ts';
 
-stubBrowser({ scenarios: () => ({ ...scenarioService, duration: () => 10 }) });
+stubBrowser({ scenarios: () => scenarioService });
 const { catalog } = await import('./tweaks.ts');
-const { questionDocument } = await import('../../../src/app/playground/question/store/document.ts');
 const { viewForNewWork } = await import('../../../src/app/playground/controls/store/demos.ts');
 
-const open = (question: Question) =>
-  questionDocument(
-    catalog,
-    { question, setting: defaultSetting(question), view: 'run', mapRows: 0, isGuessing: false },
-    1,
-  );
+const open = ({ id }: Pick<Question, 'id'>) => translateQuestion(id).document;
 
 it.each(questions)('$id keeps its curve with another module', async (question) => {
-  const document = await open(question);
+  const document = open(question);
   const { path } = question.axis;
   const scenario = document.scenario.population
     ? swapModule(document.scenario, 'topology', 'star')
@@ -33,15 +27,15 @@ it.each(questions)('$id keeps its curve with another module', async (question) =
   expect([hasCurve(setup), setup.axis.path, setup.measure.id]).toEqual([
     true,
     path,
-    document.view.charts?.[0],
+    document.view.scaling?.measure,
   ]);
 });
 
 it.each([
   ['foraging', 'environment'],
   ['bandit', undefined],
-])('learners that move to %s get the picture %s', async (id, main) => {
-  const document = await open(questions.find((one) => one.id === 'climbing') ?? expect.unreachable());
+])('learners that move to %s get the picture %s', (id, main) => {
+  const document = open({ id: 'climbing' });
   expect(viewForNewWork(catalog, document, { ...document.scenario, environment: { id } }).main).toBe(main);
 });
 

@@ -84,9 +84,9 @@ describe('saved and dropped again', () => {
 
   it('Your system is the same', () => expectReopened(yourSystem));
 
-  it.each(sampledById(questions, 5, 'question'))('the question $id is the same', async ({ id }) => {
+  it.each(sampledById(questions, 5, 'question'))('the question $id is the same', async ({ id, title }) => {
     await openLink(controller, id);
-    expect(controller.state.document.view.question).toContain(id);
+    expect(controller.state.document.scenario.title).toBe(title);
     await expectReopened(controller.state.document);
   });
 

@@ -5,11 +5,10 @@ import { patched } from '../../../src/analysis/studies/patched.ts';
 import type { Study } from '../../../src/analysis/studies/study.ts';
 import type { Runner } from '../../../src/analysis/studies/thread.ts';
 import { createThreadPool } from '../../../src/node/package/threads.ts';
-import { howMany } from '../../../src/content/questions/howMany.ts';
-import { questions } from '../../../src/content/questions/index.ts';
+import { howMany } from '../../../src/content/questions/index.ts';
 import type { Question, Setting } from '../../../src/content/questions/question.ts';
 import { defaultSetting, settingPatch, withValue } from '../../../src/content/questions/setting.ts';
-import { interactiveStudy } from '../../../src/content/questions/study.ts';
+import { questionStudy } from '../../../src/content/questions/study.ts';
 import { bestTimes, type Result } from '../measure.ts';
 
 const FIRST_TARGET = 1;
@@ -52,7 +51,7 @@ async function withThreads<T>(work: (runners: readonly Runner[]) => Promise<T>):
   }
 }
 
-const changedStudy = (question: Question): Study => interactiveStudy(question, changedSetting(question));
+const changedStudy = (question: Question): Study => questionStudy(question, changedSetting(question));
 
 const TARGET = `≤ ${FIRST_TARGET} s, ≤ ${FINAL_TARGET} s`;
 
@@ -62,46 +61,6 @@ const questionRow = (name: string, { first, final }: { first: number; final: num
   target: TARGET,
 });
 
-/** Runs every study to its final curve. Returns a summary and the slowest. */
-const timeAll = (cases: { name: string; study: Study }[], listed: number): Promise<Result[]> =>
-  withThreads(async (runners) => {
-    const times = [];
-    for (const { name, study } of cases) times.push({ name, ...(await timeCurve(study, runners)) });
-    const met = times.filter(({ first, final }) => first <= FIRST_TARGET && final <= FINAL_TARGET).length;
-    const slowestFirst = Math.max(...times.map(({ first }) => first));
-    const slowest = times.toSorted((a, b) => b.final - a.final).slice(0, listed);
-    return [
-      {
-        work: `${times.length} curves after a parameter change, two threads`,
-        result: `${met} within both targets; slowest first curve ${slowestFirst.toFixed(1)} s`,
-        target: TARGET,
-      },
-      ...slowest.map((time) => questionRow(time.name, time)),
-    ];
-  });
-
-/** One change of every question. */
-export const slowestQuestions = (): Promise<Result[]> =>
-  timeAll(
-    questions.map((question) => ({ name: question.id, study: changedStudy(question) })),
-    5,
-  );
-
-/** Every other preset of every parameter of every question. This takes several minutes. */
-export function allQuestions(): Promise<Result[]> {
-  const cases = [];
-  for (const question of questions) {
-    const setting = defaultSetting(question);
-    for (const { id, options } of question.parameters)
-      for (const { value } of options) {
-        if (value === setting.values[id]) continue;
-        const study = interactiveStudy(question, withValue(setting, id, value));
-        cases.push({ name: `${question.id} (${id}=${String(value)})`, study });
-      }
-  }
-  return timeAll(cases, 10);
-}
-
 /** The first change after opening the question, then the fastest of three further slider moves. */
 export const firstQuestionCurve = (): Promise<Result[]> =>
   withThreads(async (runners) => {
@@ -109,7 +68,7 @@ export const firstQuestionCurve = (): Promise<Result[]> =>
     const seconds = [];
     for (const spread of [0.41, 0.42, 0.43]) {
       const setting = { ...defaultSetting(howMany), changes: { 'environment.spread': spread } };
-      seconds.push((await timeCurve(interactiveStudy(howMany, setting), runners)).final);
+      seconds.push((await timeCurve(questionStudy(howMany, setting), runners)).final);
     }
     const result = `final ${Math.min(...seconds).toFixed(2)} s`;
     return [
@@ -123,7 +82,7 @@ export const firstQuestionMap = (): Promise<Result> =>
     const { id, options } = howMany.parameters[1];
     let seconds = 0;
     for (const { value } of options) {
-      const study = interactiveStudy(howMany, withValue(changedSetting(howMany), id, value));
+      const study = questionStudy(howMany, withValue(changedSetting(howMany), id, value));
       seconds += (await timeCurve(study, runners)).final;
     }
     return {

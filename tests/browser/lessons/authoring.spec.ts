@@ -60,7 +60,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await offline.check('Solved.');
   await offline.press('Next');
   await offline.press('Gossip wins');
-  await expect(offline.page.getByRole('status', { name: 'Answer' })).toContainText('Gossip');
+  await expect(offline.page.locator('.playground-result')).toContainText('Gossip');
 
   await offline.picker('Lesson step').selectOption({ label: 'Summary' });
   await offline.input('Your name').fill('Student 1');

@@ -11,14 +11,6 @@ test('a question’s curve can be dragged, and keeps its earlier line', async ({
   await expect(curve).toContainText('Before');
 });
 
-test('a question’s headline is about the design that its map shows', async ({ playground, lab }) => {
-  await lab.open('save?scale=map');
-  await expect(lab.answer).toContainText(/^Longer intervals help up to about 10/);
-  await expect(lab.answer).not.toContainText('standby');
-  await playground.picker('Show').selectOption({ label: 'Best design' });
-  await expect(lab.answer).toContainText('standby');
-});
-
 test('the curve is one click away from an agent’s card', { tag: '@all' }, async ({ playground, page }) => {
   await playground.open();
   await playground.choose('Inspect agent', 'Agent 0');

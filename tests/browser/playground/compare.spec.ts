@@ -89,7 +89,6 @@ test('a question lists its alternatives too, and is back after Undo and Done', a
   page,
 }) => {
   await playground.open('leader');
-  await page.getByRole('main').getByText('Skip', { exact: true }).click();
   await expect(namesOf(page)).toHaveCount(3);
   await openList(page, 'Protocol');
   await expect(rowOf(page, 'PBFT').getByRole('cell').first()).toHaveText(/^\d/, PATIENCE);

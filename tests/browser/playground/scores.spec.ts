@@ -52,12 +52,9 @@ test('an example under More shows the figures that its headline quotes', { tag: 
   await expect(page.locator('.playground-result')).toContainText(/923\sms.*490\sms/);
 });
 
-test('a question shows its designs’ results only once the guess is made', async ({ playground, page }) => {
+test('a question shows its designs’ results like any comparison', async ({ playground, page }) => {
   await playground.open('gossip');
   const figures = page.locator('.playground-pane .playground-number');
-  await expect(figures.first()).toContainText('coverage now');
-  await expect(page.locator('.playground-mark')).toHaveCount(0);
-  await playground.click('Skip the guess');
   await expect(figures.first()).toContainText('on average');
   await expect(page.locator('.playground-pane:has(.playground-mark)')).toHaveAccessibleName('Gossip');
 });

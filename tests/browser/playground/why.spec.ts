@@ -101,19 +101,6 @@ test('the panel is on a slide, and is a tab on a phone', { tag: '@all' }, async 
   await expect(causesOf(page)).toHaveCount(0);
 });
 
-test('a question ranks an added fault by its own study', { tag: '@all' }, async ({ playground, page }) => {
-  await playground.open('gossip');
-  await playground.click('Skip the guess');
-  await playground.click('Why?');
-  await playground.add('fault', 'Duplication bursts');
-  await expectRows(page, [
-    /^Time to reach/,
-    /^Before your changes\d/,
-    /^Duplication bursts(\d|no clear effect)/,
-  ]);
-  await expect(page.locator('.playground-cause')).toContainText(/Duplication bursts|no clear effect/);
-});
-
 test('a card keeps its words after a change, and the line leads to each design’s results', async ({
   playground,
   page,

@@ -5,8 +5,9 @@ import { findQuestion } from '../../../src/document/links/questionLookup.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { patched } from '../../../src/analysis/studies/patched.ts';
 import { questions } from '../../../src/content/questions/index.ts';
-import { presetSettings, withoutChange } from '../../../src/content/questions/setting.ts';
+import { withoutChange } from '../../../src/content/questions/setting.ts';
 import { questionStudy } from '../../../src/content/questions/study.ts';
+import { presetSettings } from './presetSettings.ts';
 import released from './releasedLinks.json';
 
 it.each(Object.entries(released))('%s accepts every key and value that was released', (id, query) => {

@@ -2,8 +2,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
-import { questions } from '../../../src/content/questions/index.ts';
-import { areAnswersCurrent } from '../../../src/node/generate/answers.ts';
 import { runOutdated } from '../../../src/node/generate/jobs.ts';
 
 it('a job runs again only after a change of its input or output, or a failure', async () => {
@@ -28,19 +26,4 @@ it('a job runs again only after a change of its input or output, or a failure', 
   await expect(generate()).rejects.toThrow('Interrupted');
   await generate();
   expect(files.output).toBe(10);
-});
-
-// The baselines of `experts` have one agent, which is not on its axis.
-it.each(['gossip', 'experts'])('answers of %s are outdated only if missing or for another study', (name) => {
-  const [question] = questions.filter(({ id }) => id === name);
-  const { scenario, seeds, designs, axis } = question;
-  expect(areAnswersCurrent(question)).toBe(true);
-  for (const change of [
-    { id: 'new' },
-    { seeds: seeds + 1 },
-    { designs: designs.slice(1) },
-    { axis: { ...axis, values: [...axis.values.slice(0, -1), 20] } },
-    { scenario: { ...scenario, seed: scenario.seed + 1 } },
-  ])
-    expect(areAnswersCurrent({ ...question, ...change }), Object.keys(change)[0]).toBe(false);
 });

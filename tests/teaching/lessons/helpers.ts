@@ -1,15 +1,14 @@
 import '../../../src/node/package/sandbox.ts';
-import { readFileSync } from 'node:fs';
 import { mean, range } from 'd3';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { resolveQuestionLink } from '../../../src/document/links/readQuestion.ts';
 import { describe } from '../../../src/engine/describe.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { defaultExample } from '../../../src/content/examples/index.ts';
-import { compareDesigns } from '../../../src/findings/sweep/comparison.ts';
 import type { Solution, Step } from '../../../src/teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
-import { answerKey, type ShippedAnswers } from '../../../src/content/questions/answers.ts';
+import { questionStudy } from '../../../src/content/questions/study.ts';
+import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import {
   applySolution,
   attemptOf,
@@ -76,10 +75,13 @@ function curvePoint(link: string, design: string, at: number): number {
   const state = resolveQuestionLink(link);
   if (!state || state.problems.length > 0) throw new Error(`invalid question link: ${link}`);
   const { question, setting } = state;
-  const answers: ShippedAnswers = JSON.parse(readFileSync(`public/answers/${question.id}.json`, 'utf8'));
-  const { columns } = compareDesigns(question, answers.curves[answerKey(question, setting)].samples);
-  const column = columns.find((candidate) => candidate.at === at);
-  return column?.results.find((result) => result.design.id === design)?.mean ?? Number.NaN;
+  const study = questionStudy(question, setting);
+  const point = { vary: { [question.axis.path]: [at] }, designs: { [design]: study.designs[design] } };
+  const [{ outcomes }] = computeSamples(
+    { ...study, ...point, called: undefined, seeds: DEFAULT_SCALING_SEEDS },
+    1,
+  );
+  return mean(outcomes) ?? Number.NaN;
 }
 
 /** The step with another seed in its main run. */

@@ -9,7 +9,6 @@ export const manualPages = [
   { id: 'measurements', title: 'Measured data' },
   { id: 'views', title: 'Views and export' },
   { id: 'programs', title: 'Write your own agent' },
-  { id: 'questions', title: 'Questions' },
   { id: 'teaching', title: 'Teaching' },
   { id: 'traces', title: 'Traces' },
   { id: 'workflows', title: 'Workflows' },

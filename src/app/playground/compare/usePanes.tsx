@@ -1,7 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { Size } from '../../views/drawing/draw/surface.ts';
-import { useSource } from '../source.ts';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
 import { locateSelected } from '../../../document/selectedRun.ts';
 import { selectRun } from '../store/pinning.ts';
@@ -14,15 +12,11 @@ const ALL = -1;
 /** The same array for as long as it has the same runs. */
 const useSteadyRuns = (runs: number[]): number[] => useShallow((same: number[]) => same)(runs);
 
-interface PaneOptions {
-  room: Size;
-  isDetailed: boolean;
-  /** False in lessons and embeds, whose text may refer to any run. */
-  editable: boolean;
-}
-
-/** The runs that get a pane. If some have none, the user can choose the last one. */
-export function usePanes({ room, isDetailed, editable }: PaneOptions): {
+/**
+ * The runs that get a pane. If some have none, the user can choose the last one. `editable` is false in lessons and
+ * embeds, whose text may refer to any run.
+ */
+export function usePanes(editable: boolean): {
   panes: readonly number[];
   chooser: ReactNode;
 } {
@@ -30,18 +24,15 @@ export function usePanes({ room, isDetailed, editable }: PaneOptions): {
   const { store } = controller;
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const named = usePlayground('namedRuns');
   const unrelated = listUnrelatedRuns(catalog, document);
   const labels = useRunLabels();
-  const { hidesCharts } = useSource();
   // A choice ends when a run is kept or removed, or another scenario opens.
   const scope = `${document.scenario.title} ${labels.length}`;
   const [latest, setLatest] = useState<{ scope: string; choice: number }>();
   const choice = latest?.scope === scope ? latest.choice : undefined;
 
   const all = listAllPanes(labels.length);
-  const proposed =
-    editable && !hidesCharts ? choosePanes(document, { room, isDetailed, named, unrelated }) : all;
+  const proposed = editable ? choosePanes(document, unrelated) : all;
   const fixed = proposed.slice(0, -1);
   // The first pane is always the current run's.
   const options = fixed.length === 0 ? proposed : [...labels.keys()].filter((run) => !fixed.includes(run));

@@ -16,8 +16,6 @@ const MAX_LARGE_LETTERS = 128;
 interface HeadlineProps {
   headline: AnswerHeadline;
   className?: string;
-  /** It is in a live region of its own, so the answer to an action leaves it out. */
-  speaksItself?: boolean;
   /** Follows the words, such as a link. */
   children?: ReactNode;
 }
@@ -33,14 +31,14 @@ function useReportNamedRuns({ wording, isStale }: AnswerHeadline): void {
 }
 
 /** The answer in words, whatever its source. It is dimmed until that of new settings is known. */
-export function Headline({ headline, className = '', speaksItself, children }: HeadlineProps): ReactNode {
+export function Headline({ headline, className = '', children }: HeadlineProps): ReactNode {
   const { wording, remark, basis, method, isStale, progress } = headline;
   const controller = useController();
   const text = plainText(wording);
   const isOnSlide = useSlidePart('headline', headline);
   useEffect(
-    () => (speaksItself || isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
-    [controller, text, isStale, speaksItself, isOnSlide],
+    () => (isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
+    [controller, text, isStale, isOnSlide],
   );
   useReportNamedRuns(headline);
   // A screen reader would read a standing title after every piece of the sentence.

@@ -89,6 +89,6 @@ export function readSlide(sources: SlideSources): Slide {
     method:
       parts.footer?.method ??
       describeMethod(catalog, document, acceptedSettings(state), parts.footer?.settings),
-    link: findLink(siteUrl(), catalog, document, parts.footer?.fragment),
+    link: findLink(siteUrl(), catalog, document),
   };
 }

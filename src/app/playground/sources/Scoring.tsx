@@ -24,11 +24,11 @@ export function LateScorer(props: ScorerProps): ReactNode {
 
 /** Has the source score the runs, unless the page withholds their result or an action has made them unlike it. */
 export function Scoring(): ReactNode {
-  const { Scorer, needsHeadline = false, hidesCharts } = useSource();
+  const { Scorer, hidesCharts } = useSource();
   const document = usePlayground('document');
   const hasHeadline = useShows('headline');
   const hasCurves = useShows('curves');
-  const hasAnswer = use(CurveFirstContext) || hasHeadline || needsHeadline;
+  const hasAnswer = use(CurveFirstContext) || hasHeadline;
   const showsRuns = tabOf(document.view.main ?? 'network') === 'run';
   if (!Scorer || !showsRuns || !hasAnswer || !hasCurves || hidesCharts || findAction(document)) return null;
   return <Scorer key={document.example} hasHeadline={hasHeadline} />;

@@ -179,7 +179,7 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
   // A panel that changed its height would resize the curve in mid-drag.
   const hasCauses = wasChanged || (awaitsCauses && !isDragging && Boolean(setup?.changes.length));
   const causeSubject = causes && found && nameCauseSubject(found, causes.setup);
-  const causeNote = causes && wasChanged ? describeCauses(causes, causes.setup) : MEASURING;
+  const causeNote = causes && wasChanged ? describeCauses(causes) : MEASURING;
   const explanation = explain?.(found);
 
   const firstRemedy = remedyRows.at(0);

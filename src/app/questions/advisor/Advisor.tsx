@@ -3,7 +3,7 @@ import { findRival } from '../../../content/advisor/headToHead.ts';
 import { describeOnePass } from '../../../content/advisor/onePass.ts';
 import { explainWastedBudget, MIN_SUCCESS, TIE_PERCENT } from '../../../content/advisor/recommend.ts';
 import { advisorEntry } from '../../../content/questions/customPages.ts';
-import { howMany } from '../../../content/questions/howMany.ts';
+import { howMany } from '../../../content/questions/index.ts';
 import { replaceHash } from '../../common/store/route.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { Caveat } from '../../evidence/Caveat.tsx';

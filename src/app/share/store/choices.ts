@@ -1,7 +1,8 @@
 import { viewNames } from '../../../content/schema/document.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
-import { questionControls, questionViews } from '../../../teaching/lessons/questionControls.ts';
+import { questionViews } from '../../../document/links/questionLink.ts';
+import { questionControls } from '../../../teaching/lessons/questionControls.ts';
 import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../../document/parameters.ts';
 import { controlsOf } from '../../../document/presentation.ts';
 import { switchesOf, switchPaths } from '../../../document/switches.ts';

@@ -6,7 +6,7 @@ import { runStudy } from '../../../../src/analysis/studies/runStudy.ts';
 import { mechanisms } from '../../../../src/analysis/studies/findings/mechanisms.ts';
 import { partsOf, partsStudy } from '../../../../src/analysis/studies/findings/parts.ts';
 import { Thread } from '../../../../src/analysis/studies/thread.ts';
-import { howMany } from '../../../../src/content/questions/howMany.ts';
+import { howMany } from '../../../../src/content/questions/index.ts';
 
 describe('Shapley values', () => {
   it('of the glove game are 1/6, 1/6, 2/3', () => {

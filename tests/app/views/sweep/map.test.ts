@@ -3,17 +3,53 @@ import { expect, it } from 'vitest';
 import { overlaps } from '../../../../src/app/views/drawing/draw/surface.ts';
 import { centreOf, layOutMap } from '../../../../src/app/views/sweep/draw/layout.ts';
 import { drawMap } from '../../../../src/app/views/sweep/draw/map.ts';
-import { mapComparisons } from '../../../../src/findings/sweep/map.ts';
-import { compare, type Table } from '../../../findings/sweep/tables.ts';
+import { judgePoint } from '../../../../src/findings/judge.ts';
+import type { DesignMap, MapCell } from '../../../../src/findings/map/map.ts';
 import { capture, palette, size } from '../helpers.ts';
 
-function mapOf(...tables: Table[]) {
-  const ticks = tables.map((_, value) => ({ label: `Row ${value}`, value }));
-  const comparisons = tables.map((table) => compare(table).comparison);
-  return mapComparisons({ label: 'Load', heading: 'Load', ticks }, comparisons, { runs: [] });
+const SEEDS = 12;
+
+/** One row of a map: each design's percentage with 2, 4, 8, … agents, or null where its runs do not finish. */
+type Row = Record<string, (number | null)[]>;
+
+function cellOf(means: (number | null)[]): MapCell {
+  const outcomes = means.map((mean) => (mean === null ? [] : Array<number>(SEEDS).fill(mean)));
+  return {
+    isFinal: true,
+    results: means.map((mean) => ({
+      mean: mean ?? NaN,
+      half: 0,
+      seeds: SEEDS,
+      unfinished: mean === null ? SEEDS : 0,
+    })),
+    verdict: means.length > 1 ? judgePoint(outcomes, { better: 'more', isPercent: true }) : undefined,
+  };
 }
 
-function draw(map: ReturnType<typeof mapOf>, room = size, dot = { row: 0, column: 0 }) {
+function mapOf(...rows: Row[]): DesignMap {
+  const designs = Object.keys(rows[0]).map((label, colourIndex) => ({ label, colourIndex }));
+  const sizes = rows[0].A.map((_, column) => 2 ** (column + 1));
+  return {
+    measure: { label: 'Score', unit: '%', better: 'more' },
+    designs,
+    shaded: designs.length === 1 ? 0 : undefined,
+    rows: {
+      label: 'Load',
+      heading: 'Load',
+      ticks: rows.map((_, value) => ({ label: `Row ${value}`, value })),
+    },
+    columns: {
+      direction: 'More agents',
+      heading: 'Agents',
+      ticks: sizes.map((value) => ({ label: String(value), value, phrase: `${value} agents` })),
+    },
+    cells: rows.map((row) =>
+      sizes.map((_, column) => cellOf(Object.values(row).map((means) => means[column]))),
+    ),
+  };
+}
+
+function draw(map: DesignMap, room = size, dot = { row: 0, column: 0 }) {
   const layout = layOutMap(map, palette, room, dot);
   return { layout, ...capture((surface) => drawMap(surface, layout, { dot, hint: 'Drag the dot' })) };
 }

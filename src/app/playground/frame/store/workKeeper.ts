@@ -1,4 +1,5 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { hasOwnDesigns } from '../../../../document/identity.ts';
 import { omitDefaultDisplay, originalOf } from '../../../../document/links/exampleLink.ts';
 import { documentToJson } from '../../../../document/links/savedFile.ts';
 import {
@@ -52,8 +53,8 @@ function summarize({ catalog, document, opened, chosen, lastImport }: Playground
     const names = readProcess(document.scenario.environment).steps.map(({ name }) => name);
     return { title, tag: 'system', detail: names.join(', ').slice(0, MAX_DETAIL_LENGTH) };
   }
-  const { question, subject, measured } = document.view;
-  const isShipped = originalOf(document) !== undefined || question !== undefined || (subject && chosen);
+  const { subject, measured } = document.view;
+  const isShipped = originalOf(document) !== undefined || hasOwnDesigns(document) || (subject && chosen);
   const shippedContent = isShipped ? listOwnContent(catalog, originalOf(document) ?? opened) : [];
   const isMinor =
     isShipped &&

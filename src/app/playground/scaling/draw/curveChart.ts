@@ -54,10 +54,6 @@ function layerSeries(layer: Layer): readonly ChartSeries[] {
     }
     case 'law':
       return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: true }];
-    case 'guess':
-      return [
-        { label: 'Your guess', x: [layer.x], y: [layer.y], colour: 'live', mark: 'points', symbol: 'ring' },
-      ];
     case 'styled':
       return layer.series;
     case 'level':

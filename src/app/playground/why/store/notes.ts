@@ -2,23 +2,17 @@
 import type { Causes } from '../../../../findings/why/causes.ts';
 import { cancelOut } from '../../../../findings/why/ranking.ts';
 import { hasDoneHarm, type Remedies } from '../../../../findings/why/remedies.ts';
-import { wordSideEffect } from '../../../../findings/why/summary.ts';
 import { isComplete, type TrialSetup } from '../../../../findings/why/trials.ts';
 import type { Outcome } from './trialJobs.ts';
 
 const STOPPED = 'A worker stopped, so some trials are missing. Open this panel again to repeat them.';
 
-export function describeCauses(
-  { value, isCutShort }: Outcome<Causes>,
-  setup: TrialSetup,
-): string | undefined {
+export function describeCauses({ value, isCutShort }: Outcome<Causes>): string | undefined {
   if (isCutShort) return STOPPED;
   if (!value) return 'The earlier settings have no such result to compare with.';
   const missing = value.changes.filter(({ alone, undone }) => !alone || !undone);
   if (missing.length === 0)
-    return cancelOut(value.leading)
-      ? 'These changes pull in opposite directions.'
-      : wordSideEffect(value, setup);
+    return cancelOut(value.leading) ? 'These changes pull in opposite directions.' : undefined;
   const names = new Intl.ListFormat('en-GB').format(missing.map(({ change }) => `“${change.label}”`));
   return `${names} cannot be run apart from the other changes, so the order may be wrong.`;
 }
