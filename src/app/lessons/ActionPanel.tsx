@@ -3,7 +3,7 @@ import type { ReactNode } from 'react';
 import { bringIntoView } from '../common/hostPage.ts';
 import type { Step, StepAction } from '../../teaching/lessons/lesson.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
-import { OverviewControls } from '../overview/Systems.tsx';
+import { Lazy } from '../common/Lazy.tsx';
 import type { ActionState } from './useStepAction.ts';
 
 export function ActionButton({ action, state }: { action: StepAction; state: ActionState }): ReactNode {
@@ -15,6 +15,8 @@ export function ActionButton({ action, state }: { action: StepAction; state: Act
     </button>
   );
 }
+
+const loadOverviewControls = async () => (await import('../overview/Systems.tsx')).OverviewControls;
 
 interface ActionPanelProps {
   step: Step;
@@ -29,7 +31,10 @@ export function ActionControl({ step: { action, overview }, state, children }: A
   return (
     <div className="lesson-action" data-due={state.isDue} role="group" aria-label="Action">
       {overview ? (
-        <OverviewControls label="Agents" settings={state.overview} onChange={state.setOverview} />
+        <Lazy
+          load={loadOverviewControls}
+          props={{ label: 'Agents', settings: state.overview, onChange: state.setOverview }}
+        />
       ) : (
         (children ?? (action && <ActionButton action={action} state={state} />))
       )}

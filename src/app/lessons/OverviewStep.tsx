@@ -1,11 +1,14 @@
 import type { ReactNode } from 'react';
-import { type OverviewSettings, Systems, type SystemsProps } from '../overview/Systems.tsx';
+import { Lazy } from '../common/Lazy.tsx';
+import type { OverviewSettings, SystemsProps } from '../overview/Systems.tsx';
+
+const loadSystems = async () => (await import('../overview/Systems.tsx')).Systems;
 
 export function StepOverview(props: SystemsProps): ReactNode {
   return (
     <div className="lesson-overview">
       <div className="overview">
-        <Systems {...props} />
+        <Lazy load={loadSystems} props={props} />
       </div>
     </div>
   );
