@@ -98,6 +98,7 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
 
   await app.press('Share');
   await page.goto(await app.input('Link').inputValue());
+  await app.press('Start as someone else');
   await expect(app.button('Sooner')).toBeVisible();
   await expect(page.getByText(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
   await lab.open('lessons/student.gossip/summary');
