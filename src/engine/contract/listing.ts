@@ -43,6 +43,8 @@ export interface Listing {
   inCompare?: 'onRequest' | 'never';
   /** For a fault or mitigation: the example on which its link opens, and the fault that a mitigation needs there. */
   shownOn?: { example: string; fault?: string };
+  /** Its row in Compare has these values in place of defaults that its advocates would not choose. */
+  rowValues?: Readonly<Record<string, Value>>;
   /** A second row in Compare, with these values. */
   variant?: { label: string; tagline: string; values: Readonly<Record<string, Value>> };
 }

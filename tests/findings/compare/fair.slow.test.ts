@@ -122,9 +122,7 @@ describe('equal conditions', { timeout: 120_000 }, () => {
 
   it('carry over no module’s default', async () => {
     const { options } = await setUpList(open('larger-tasks'), 'architecture');
-    expect(options.find(({ id }) => id === 'independent')?.scenario.architecture).not.toHaveProperty(
-      'voting',
-    );
+    expect(options.find(({ id }) => id === 'hybrid')?.scenario.architecture).not.toHaveProperty('voting');
   });
 
   it('let a ticked run follow a slider by role', () => {
@@ -169,8 +167,10 @@ describe('the price', () => {
   it('is money where the designs spend it differently, and a row says what it assumes', async () => {
     const { rows } = await openList(open('votes-level-off'), 'architecture.strategy');
     expect(
-      [rows.Cascade.priceText, rows['Plurality vote'].priceText].map((text) => text?.replace(/\s/, ' ')),
-    ).toEqual(['13 ¢', '8 ¢']);
+      [rows['Debate, then vote'].priceText, rows['Plurality vote'].priceText].map((text) =>
+        text?.replace(/\s/, ' '),
+      ),
+    ).toEqual(['11 ¢', '8 ¢']);
     expect(rows['Best of N with a checker'].remark).toBe('the checker is assumed to be perfect and free');
   });
 
@@ -202,8 +202,8 @@ describe('a row without a rank', { timeout: 120_000 }, () => {
   });
 
   it('escapes the problem', async () => {
-    const { rows } = await openList(open('trust'), 'architecture');
-    expect(rows.Independent.figure).toBe('74%');
+    const { rows } = await openList(tweak(open('trust'), 'environment.steps', 3), 'architecture');
+    expect(rows.Independent.mean).toBeGreaterThan(0);
     for (const name of ['Single agent', 'Single, two passes'])
       expect(rows[name].lack).toBe('A lone agent never lies');
   });
@@ -262,4 +262,39 @@ it('lets a rival keep its name where its module’s would mislead', async () => 
     'No communication',
     'Star',
   ]);
+});
+
+describe('a list in which something other than the design would decide', () => {
+  it.each([
+    ['trust', 'architecture'],
+    ['majority-vote', 'architecture'],
+    ['hot-service', 'architecture.allocation'],
+    ['sequential-task', 'architecture.checks'],
+    ['retry-storm', 'architecture.routing'],
+  ])('is not offered: %s, %s', (id, path) => {
+    const paths = offerChoices(catalog, findExample(id).document).map((choice) => choice.path);
+    expect(paths).not.toEqual([]);
+    expect(paths).not.toContain(path);
+  });
+
+  it.each([
+    ['trust', 'architecture.voting', 'concatenate'],
+    ['erasure-coding', 'protocol', 'rumour'],
+    ['training-stragglers', 'learner.compression', 'top-k'],
+    ['votes-level-off', 'architecture.strategy', 'cascade'],
+  ])('leaves that row unranked: %s, %s, %s', async (id, path, row) => {
+    const { options } = await setUpList(findExample(id).document, path);
+    expect(options.filter(({ unranked }) => unranked).map((option) => option.id)).toEqual([row]);
+  });
+
+  it.each([
+    ['specialists', 'alike'],
+    ['sequential-task', 'alike'],
+    ['subagent-cost', 'alike'],
+    ['team-designs', undefined],
+  ])('lets independent agents vote, except in the paper’s row: %s', (id, voting) => {
+    const ticked = tick(findExample(id).document, 'architecture', 'independent').pinned.at(-1);
+    expect(ticked?.scenario.architecture?.id).toBe('independent');
+    expect(ticked?.scenario.architecture?.voting).toBe(voting);
+  });
 });

@@ -10,7 +10,7 @@ import type { ReasonSetup } from '../../../src/findings/compare/reasons/setup.ts
 import { outcomesAt } from '../../../src/findings/curves/reading.ts';
 import { trialRunnerFor } from '../../../src/node/generate/exampleLists.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
-import { catalog } from '../../app/playground/tweaks.ts';
+import { catalog, tweak } from '../../app/playground/tweaks.ts';
 import { tick } from './lists.ts';
 import { readReason } from './reasons.ts';
 
@@ -139,11 +139,22 @@ describe('a reason', () => {
 describe('a clear lead gets no reason', () => {
   test.each([
     ['if it only suffers from the example’s fault', 'self-healing', 'topology', 'tree'],
-    ['if the tasks of a cause would mostly fail anyway', 'trust', 'architecture', 'hierarchy'],
     ['if its messages are the useful ones', 'talk', 'protocol', 'spanning-tree'],
     ['if its topology has another number of agents', 'gossip', 'topology', 'hypercube'],
   ])('%s', async (_, id, path, row) => {
     const { text, setup } = await reasonOf(id, path, row);
+    expect(setup).toBeDefined();
+    expect(text).toBe('');
+  });
+
+  test('if the tasks of a cause would mostly fail anyway', async () => {
+    // The same budget as the example's, but for the whole team, so that the list is ranked.
+    const shared = tweak(
+      tweak(documentOf('trust'), 'architecture.budgetFor', 'team'),
+      'architecture.budget',
+      50,
+    );
+    const { text, setup } = await readReason(tick(shared, 'architecture', 'hierarchy'));
     expect(setup).toBeDefined();
     expect(text).toBe('');
   });
@@ -161,7 +172,7 @@ describe('a clear lead gets no reason', () => {
   });
 
   test('if its row is not ranked', async () => {
-    expect(await reasonOf('larger-tasks', 'architecture', 'independent')).toEqual({ text: '' });
+    expect(await reasonOf('trust', 'architecture.voting', 'concatenate')).toEqual({ text: '' });
   });
 
   test('if a stored tick has settings of its own', async () => {

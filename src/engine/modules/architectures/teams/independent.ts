@@ -30,7 +30,7 @@ export const independent = defineTeam(
     source:
       'Independent multi-agent system of arXiv:2512.08296; votes over answers as in Wang et al., Self-consistency, 2022.',
     profile: { caveat: LATER_BENCHMARKS_MISS },
-    demo: independentDemo,
+    demo: { ...independentDemo, rowValues: { voting: 'alike' } },
     params: { ...teamParams, ...sharingParams, ...aggregationParams, ...incentiveParams },
   },
   {

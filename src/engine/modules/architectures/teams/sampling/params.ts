@@ -12,6 +12,13 @@ export const params = {
         text: 'Ends with a stronger model',
         when: [{ key: 'architecture.strategy', is: ['cascade'] }],
       },
+      {
+        lists: ['architecture.strategy'],
+        text: 'Is meant for up to 4 agents, since more rarely all agree',
+        when: [{ key: 'architecture.strategy', is: ['cascade'] }],
+        unless: [{ key: 'agents', is: [1, 2, 3, 4] }],
+        isUnranked: true,
+      },
     ],
     isDesign: true,
     words: 'majority vote, early stopping, best of n, verifier, cascade, routing',

@@ -35,6 +35,17 @@ export const teamParams = {
   }),
   budgetFor: choice<'team' | 'each'>({
     label: 'Budget applies to',
+    compareNotes: [
+      {
+        lists: ['architecture'],
+        text: 'This task is about voting, and has too few steps to compare team structures',
+        when: [
+          { key: 'architecture.budgetFor', is: ['each'] },
+          { key: 'environment.steps', is: [1, 2] },
+        ],
+        isUnranked: true,
+      },
+    ],
     words: 'shared budget, equal tokens',
     help: 'Whether the agents share one budget or each adds its own.',
     default: 'team',

@@ -23,6 +23,18 @@ type Reviewer = 'author' | 'colleague' | 'tests';
 export const pipelineParams = {
   checks: choice<ReviewPoint>({
     label: 'Review point',
+    compareNotes: [
+      {
+        lists: ['architecture.checks'],
+        text: 'A step whose handoff lost track is redone from the same handoff, wherever the review is',
+        when: [
+          { key: 'environment.parallelShare', is: [0] },
+          { key: 'architecture.stateLoss', not: 0 },
+          { key: 'architecture.reader', not: 'tests' },
+        ],
+        isUnranked: true,
+      },
+    ],
     isDesign: true,
     words: 'verification, quality gate, inspection',
     help: 'Where work is reviewed as a whole. Rejected work is redone once and then accepted.',

@@ -58,7 +58,18 @@ export const rumour = defineProtocol<typeof params, RumourState>({
   profile: {
     hasTimers: [{ key: 'timing', is: ['poisson'] }],
     charts: ['environment.spread'],
-    compareNotes: [{ lists: ['protocol'], text: 'May stop before all know' }],
+    compareNotes: [
+      { lists: ['protocol'], text: 'May stop before all know' },
+      {
+        lists: ['protocol'],
+        text: 'On a tree, one peer a round is too few to try every link',
+        when: [
+          { key: 'topology', is: ['tree'] },
+          { key: 'fanout', is: [1] },
+        ],
+        isUnranked: true,
+      },
+    ],
   },
   demo: rumourDemo,
   params,
