@@ -94,3 +94,12 @@ test('Remove leaves the keyboard’s focus on a control nearby', async ({ playgr
     .press('Enter');
   await expect(focusedControl(page)).toHaveCount(1);
 });
+
+test('the advisor’s figures are the Playground’s', async ({ playground, lab, page }) => {
+  await lab.open('my-task');
+  await expect(lab.answer).toContainText('it solves');
+  const [, team, single] = /solves ([\d.]+%), against ([\d.]+%)/.exec(await lab.answer.innerText())!;
+  await page.getByRole('link', { name: 'Open in Playground' }).click();
+  const figures = new RegExp(`${team}\\s*of tasks solved.*${single}\\s*of tasks solved`);
+  await expect(playground.view).toContainText(figures, { timeout: 40_000 });
+});
