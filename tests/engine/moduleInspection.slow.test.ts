@@ -168,7 +168,8 @@ it('reports lower trust in Byzantine agents than in honest ones', () => {
   expect(metrics['remedies.0.trust-untrustworthy']).toBeLessThan(0.4);
 });
 
-it.each(['informed', 'infective'])('targets a role by its current or former name: %s', (named) => {
+it('targets a role by its name', () => {
+  const named = 'informed';
   const faults = [{ id: 'crash', law: 'once', atSeconds: 30, lastsSeconds: 0, who: 'named', named }];
   const world = run({ protocol: { id: 'gossip' }, environment: { id: 'facts', limit: 1 }, faults }, 31);
   expect([...world.alive]).not.toContain(1);

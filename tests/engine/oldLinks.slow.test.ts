@@ -27,7 +27,7 @@ const unchanged = (savedEntries as SavedEntry[]).filter(({ retired }) => retired
 const migrated = (savedEntries as SavedEntry[]).filter(({ retired }) => retired !== undefined);
 
 it.each(unchanged)('replays the same events as when it was saved: $name', ({ digest, ...link }) => {
-  const saved = readEntry(link);
+  const saved = loadJson(readEntry(link)).document;
   const world = openWorld(saved.scenario, saved.commands, { digest: true });
   // The limit of `advance` counts other work besides events, so it can stop early but never overshoots.
   while (world.events < EVENTS && world.nextTime() < Infinity && world.verdict === null)

@@ -1,3 +1,4 @@
+import { migrateScenario } from '../../src/document/links/migrations/index.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import savedEntries from '../engine/oldLinks.json' with { type: 'json' };
 
@@ -5,7 +6,7 @@ import savedEntries from '../engine/oldLinks.json' with { type: 'json' };
 export function savedScenario(name: string): Scenario {
   const found = savedEntries.find((entry) => entry.name === name);
   if (!found || !('scenario' in found)) throw new Error(`${name}: no such scenario in oldLinks.json`);
-  return found.scenario as unknown as Scenario;
+  return migrateScenario(found.scenario) as Scenario;
 }
 
 /** The names of the saved scenarios that still open. Links are excluded. */

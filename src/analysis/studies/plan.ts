@@ -33,7 +33,6 @@ export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = In
   checkStudy(study);
   const cells = new Map<string, Cell>();
   const usedPaths = new Set<string>();
-  const notices = new Set<string>();
   const survey: MetricSurvey = { measured: new Set(), missing: new Map(), shares: study.measure };
   for (const point of pointsOf(study))
     for (const [design, patch] of Object.entries(study.designs)) {
@@ -46,7 +45,7 @@ export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = In
       if (cells.has(key)) continue;
       // The design overrides the point, and values that follow the number of agents override both.
       const allValues = { ...values, ...patch, ...scaledValues(study, values) };
-      const scenario = yield* validatedScenario(study, design, allValues, notices);
+      const scenario = yield* validatedScenario(study, design, allValues);
       const excess = excessOf(scenario, maxAgents);
       if (excess !== null) throw new RangeError(excess);
       if (maxBytes < Infinity) yield* checkStateSize(scenario, graphSizeOf(scenario), { bytes: maxBytes });
@@ -59,7 +58,7 @@ export function* planResumable(study: Study, maxAgents = Infinity, maxBytes = In
   for (const path of Object.keys(study.vary))
     if (!usedPaths.has(path))
       throw new RangeError(`vary.${path}: no design has it; ${yield* expectedAt(study, path)}`);
-  return { cells: [...cells.values()], shares, ...(notices.size > 0 && { notices: [...notices] }) };
+  return { cells: [...cells.values()], shares };
 }
 
 /** Adds one cell to the survey. Every cell must have the first measure, and the metrics of the stop conditions. */
@@ -113,17 +112,9 @@ function* valuesForDesign(study: Study, point: ByPath, design: string, patch: By
 }
 
 /** Returns the validated scenario, or throws a RangeError that names the responsible study field. */
-function* validatedScenario(
-  study: Study,
-  design: string,
-  values: ByPath,
-  notices?: Set<string>,
-): Resumable<Scenario> {
+function* validatedScenario(study: Study, design: string, values: ByPath): Resumable<Scenario> {
   const parsed = yield* parsing(normalizeScenario(patched(study.scenario, values)).scenario);
-  if (parsed.ok) {
-    for (const notice of parsed.notices ?? []) notices?.add(notice);
-    return parsed.scenario;
-  }
+  if (parsed.ok) return parsed.scenario;
   const messages = parsed.problems.map(({ path, message }) => {
     const isCause = (one: string): boolean => one === path || one.startsWith(`${path}.`);
     if (Object.keys(study.designs[design]).some(isCause)) return `designs.${design}: ${message}`;

@@ -9,9 +9,10 @@ import { isObject, type JsonObject } from '../../engine/contract/values.ts';
 import { validateCommand } from '../../engine/kernel/validateCommand.ts';
 import { openWorld } from '../../engine/open.ts';
 import { parseScenario } from '../../engine/scenario/parse.ts';
-import { acceptsValue, findModule, upgradeChoice, upgradeCommands } from '../../engine/scenario/upgrade.ts';
 import type { LoadedDocument, PinnedRun, RunSpec } from '../../content/schema/document.ts';
 import { optionalList, optionalText, requireObject } from './fields.ts';
+import { migrateScenario } from './migrations/index.ts';
+import { acceptsValue, findModule, upgradeChoice, upgradeCommands } from './migrations/parameters.ts';
 import { MAX_STORED_RUNS, readDocument } from './readDocument.ts';
 
 /** Architecture parameters whose meaning depends on the architecture, so variants did not inherit them. */
@@ -67,8 +68,9 @@ function commandsForVariant(
   variant: JsonObject,
   scenario: Scenario,
 ): Command[] {
-  if (commands.length === 0 || !parseScenario(scenario).ok) return [];
-  const world = openWorld(scenario);
+  const migrated = migrateScenario(scenario);
+  if (commands.length === 0 || !parseScenario(migrated).ok) return [];
+  const world = openWorld(migrated);
   return commands.filter((command) => {
     const [family, key] = (command.path ?? '').split('.');
     const own = variant[family];

@@ -11,6 +11,7 @@ import {
 } from '../../analysis/studies/metrics.ts';
 import { scenarioOf } from '../../analysis/studies/plan.ts';
 import { type Cell, namesFor, type Row, type Study } from '../../analysis/studies/study.ts';
+import { migrateScenario } from '../../document/links/migrations/index.ts';
 import type { catalog } from '../../engine/catalog.ts';
 import type { Module } from '../../engine/contract/module.ts';
 import { type Choice, type Scenario, single } from '../../engine/contract/scenario.ts';
@@ -28,7 +29,7 @@ function listTimesToFinish(scenario: Scenario): string[] {
 
 /** Whether one of the study's metrics is a time to finish in a cell, or a ratio with one. */
 function isTimeToFinish(study: Study, cell: Cell, metric: string): boolean {
-  const scenario = completeScenario(scenarioOf(study, cell));
+  const scenario = completeScenario(migrateScenario(scenarioOf(study, cell)));
   const times = listTimesToFinish(scenario);
   const all = [...studyMetricsOf(scenario).keys()];
   const name = namesFor(study, cell.design)[study.measure.indexOf(metric)];

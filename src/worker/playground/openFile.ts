@@ -17,7 +17,6 @@ import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { spreadsUpdates } from './compatibility.ts';
-import { withCurrentNames } from './currentNames.ts';
 
 export interface ImportedScenario {
   scenario: Scenario;
@@ -35,14 +34,13 @@ export async function openFile(
 ): Promise<LoadedDocument | ImportedScenario> {
   const text = await readFileText(file, MAX_FILE_BYTES);
   const requestedKind = options.kind ?? kindOfPath(path) ?? undefined;
-  if (!requestedKind && findOwnFormat(text) === 'murmuration-playground')
-    return withCurrentNames(loadText(text, file.name));
+  if (!requestedKind && findOwnFormat(text) === 'murmuration-playground') return loadText(text, file.name);
   // A flowchart could be a workflow or a network. Unless the user has said which, arrows mean a workflow.
   const isWorkflow = !requestedKind && isDirectedFlowchart(normalizeText(text));
   const kind = isWorkflow ? 'workflow' : requestedKind;
   const imported = withContext(file.name, () => importFile(text, file.name, { ...options, kind }));
   // A file that holds no data must be a saved document.
-  if (!imported) return withCurrentNames(loadText(text, file.name));
+  if (!imported) return loadText(text, file.name);
   if (isWorkflow)
     imported.report.warnings.push('To read it as a network of agents, choose Graph in the import options.');
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.

@@ -1,6 +1,7 @@
 /** Links, files and parameters of release 29ea8d0. */
 import { describe, expect, it } from 'vitest';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
+import { migrateScenario } from '../../../src/document/links/migrations/index.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { packJson } from '../../../src/document/links/packedJson.ts';
 import {
@@ -11,7 +12,7 @@ import {
   type SingleFamily,
 } from '../../../src/engine/contract/scenario.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { completeScenario, parseScenario } from '../../../src/engine/scenario/parse.ts';
+import { parseScenario } from '../../../src/engine/scenario/parse.ts';
 import { gossip, readCorpus, team } from './fixtures.ts';
 
 /** `variants` are the compared scenarios as that release resolved them, titled with their labels. */
@@ -46,7 +47,9 @@ it.each(presets)(
       const loaded = valuesByPath(runs[i].scenario);
       for (const [path, value] of valuesByPath(original)) {
         if (!notices.some((notice) => notice.includes(`${path} = `)))
-          expect(loaded.get(path), path).toEqual(value);
+          expect(loaded.get(path.replace('downSeconds', 'lastsSeconds')), path).toEqual(
+            value === 'blobs' ? 'dataset' : value,
+          );
       }
       expect(openWorld(runs[i].scenario).n).toBe(original.agents);
     }
@@ -60,7 +63,9 @@ it.each(modules)('$family $id accepts all its former values', ({ family, id, val
     [family]: isList ? [{ id, ...parameters }] : { id, ...parameters },
   });
   const refused = Object.entries(values)
-    .flatMap(([key, list]) => list.map((value) => parseScenario(scenarioWith({ [key]: value }))))
+    .flatMap(([key, list]) =>
+      list.map((value) => parseScenario(migrateScenario(scenarioWith({ [key]: value })))),
+    )
     .filter(({ ok }) => !ok);
   expect(refused).toEqual([]);
 });
@@ -106,11 +111,23 @@ describe('former names', () => {
   });
 
   it('keep a crash-stop fault permanent', () => {
-    const scenario = completeScenario({
-      ...gossip,
-      faults: [{ id: 'crash', returns: false, downSeconds: 3 }],
-    });
+    const faults = [{ id: 'crash', returns: false, downSeconds: 3 }];
+    const { scenario } = loadJson({ ...gossip, faults }).document;
     expect(scenario.faults?.[0].lastsSeconds).toBe(0);
+  });
+
+  it.each([
+    ['gossip', 'infective', 'informed'],
+    ['sir', 'infective', 'infected'],
+    ['sir', 'susceptible', 'susceptible'],
+    ['gossip', 'manager', 'manager'],
+  ])('with %s, the role %s becomes %s', (id, named, present) => {
+    const scenario = { ...gossip, protocol: { id }, faults: [{ id: 'crash', who: 'named', named }] };
+    const commands = [{ time: 1, do: 'set', path: 'faults.0.named', value: named }];
+    expect(loadJson({ scenario, commands }).document).toMatchObject({
+      scenario: { faults: [{ named: present }] },
+      commands: [{ value: present }],
+    });
   });
 
   it('do not hide a mistyped option', () => {

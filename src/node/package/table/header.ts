@@ -2,6 +2,7 @@
 import { firstSeedIndex, parseShard } from '../../../analysis/studies/shard.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
 import { build } from '../../../analysis/build.ts';
+import { migrateScenario } from '../../../document/links/migrations/index.ts';
 import { isListOf, isObject } from '../../../engine/contract/values.ts';
 import { type RegisteredFile, registeredFiles } from '../register.ts';
 
@@ -79,10 +80,11 @@ const IDENTITY_FIELDS = [
 ] as const;
 
 function serializeField(study: Study, field: (typeof IDENTITY_FIELDS)[number]): string {
-  if (field !== 'scenario' || !isObject(study.scenario)) return JSON.stringify(study[field]) ?? 'none';
+  const value = field === 'scenario' ? migrateScenario(study.scenario) : study[field];
+  if (field !== 'scenario' || !isObject(value)) return JSON.stringify(value) ?? 'none';
   // Neither a scenario's title nor the order of its keys affects results.
-  return JSON.stringify({ ...study.scenario, title: undefined }, (_, value: unknown) =>
-    isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value,
+  return JSON.stringify({ ...value, title: undefined }, (_, part: unknown) =>
+    isObject(part) ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))) : part,
   );
 }
 

@@ -79,7 +79,7 @@ describe('hedging', () => {
         network: { id: 'constant' },
         architecture: { id: 'pool' },
         environment: { id: 'tasks', arrivals: 'one', limit: 60, atOnce: 3, difficulty: 0.1, spread: 0 },
-        faults: [{ id: 'crash', betweenSeconds: 4, downSeconds: 4 }],
+        faults: [{ id: 'crash', betweenSeconds: 4, lastsSeconds: 4 }],
         remedies,
       });
       world.advance(1e6, 2e6, () => verdictOf(world).state !== 'running');

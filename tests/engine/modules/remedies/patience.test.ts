@@ -68,7 +68,7 @@ describe('adaptive timeouts', () => {
         protocol: { id: 'heartbeat' },
         network: { id: 'exponential', meanSeconds: 0.1 },
         environment: { id: 'facts', limit: 1 },
-        faults: [{ id: 'crash', betweenSeconds: 60, downSeconds: 20 }],
+        faults: [{ id: 'crash', betweenSeconds: 60, lastsSeconds: 20 }],
         remedies,
       });
       world.advance(500);

@@ -56,7 +56,6 @@ export const timingParams = (betweenSeconds: number, lastsSeconds: number, inter
     label: 'Fault duration',
     help: 'Time until recovery (the mean, on a random schedule). 0 means permanent.',
     zeroLabel: 'Forever',
-    was: 'downSeconds',
     default: lastsSeconds,
     min: 0,
     max: 1e6,

@@ -66,7 +66,7 @@ describe('HyParView', () => {
           agents: 40,
           network: { id: 'exponential', meanSeconds: 0.2, loss: 0.1, duplication: 0.1 },
           faults: [
-            { id: 'crash', betweenSeconds: 3, downSeconds: 5, wiped: 0.5 },
+            { id: 'crash', betweenSeconds: 3, lastsSeconds: 5, wiped: 0.5 },
             { id: 'partition', betweenSeconds: 15 },
           ],
         }),

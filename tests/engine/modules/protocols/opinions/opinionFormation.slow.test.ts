@@ -48,7 +48,7 @@ describe('majority gossip', () => {
     for (const seed of seeds) {
       const world = createWorld({ id: 'majority-gossip', patienceSeconds: 2 }, seed, {
         network: { id: 'exponential', meanSeconds: 0.3, loss: 0.2, duplication: 0.2 },
-        faults: [{ id: 'crash', betweenSeconds: 3, downSeconds: 1, wiped: 0.5 }],
+        faults: [{ id: 'crash', betweenSeconds: 3, lastsSeconds: 1, wiped: 0.5 }],
       });
       world.advance(60);
       expect(world.verdict).toBeNull();

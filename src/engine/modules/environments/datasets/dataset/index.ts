@@ -22,7 +22,6 @@ export interface DatasetState {
  */
 export const dataset = defineEnvironment<typeof params, DatasetState>({
   id: 'dataset',
-  was: 'blobs',
   label: 'Supervised dataset',
   summary:
     'Classification or regression data is partitioned across agents, IID or non-IID, and they train a model on all of it.',

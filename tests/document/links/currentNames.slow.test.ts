@@ -4,14 +4,13 @@ import { questionIds } from '../../../src/content/questions/ids.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { modulesOf } from '../../../src/document/parameters.ts';
-import { withCurrentNames } from '../../../src/worker/playground/currentNames.ts';
-import presets from '../../document/links/corpus/v1-presets.json';
+import presets from './corpus/v1-presets.json';
 
 const catalog = describeCatalog();
 
 it('has a control for every setting of version 1 presets and of questions, and a name for every run', () => {
   for (const link of [...presets.map((preset) => preset.link), ...questionIds]) {
-    const { document } = withCurrentNames(loadLink(link));
+    const { document } = loadLink(link);
     const modules = modulesOf(catalog, document.scenario);
     const unknown = modules.flatMap(({ choice, description }) =>
       Object.keys(choice).filter((key) => key !== 'id' && !(key in description.params)),

@@ -1,9 +1,9 @@
 /**
- * Parameters and option values of earlier releases, which upgrade.ts replaces when it reads an old link or file. A
+ * Parameters and option values of earlier releases, which parameters.ts replaces when it reads an old link or file. A
  * rule applies only to what a module no longer accepts. For example, `assigning: mapValues({ auction: { giving:
  * 'bids' } })` turns the old `assigning: 'auction'` into the current `giving: 'bids'`.
  */
-import type { Value } from '../contract/params.ts';
+import type { Value } from '../../../engine/contract/params.ts';
 
 type Values = Readonly<Record<string, Value>>;
 
@@ -116,3 +116,11 @@ export const legacyParameters: Readonly<Record<string, Rules | undefined>> = {
   },
   'faults.partition': { how: mapValues({ 'one-way': { how: 'random', oneWay: true } }) },
 };
+
+/** The present id of each renamed module, by "family.formerId". */
+export const renamedModules: Readonly<Record<string, string | undefined>> = {
+  'environment.blobs': 'dataset',
+};
+
+/** The present key of each renamed parameter, in every module that has that key. */
+export const renamedParameters: ReadonlyMap<string, string> = new Map([['downSeconds', 'lastsSeconds']]);

@@ -1,32 +1,33 @@
 /**
  * Keeps old links and files working: replaces the parameters of earlier releases by their successors, by the
- * rules in `legacyParameters.ts`. A choice is a scenario's entry for one module, such as `{ id: 'raft', … }`.
+ * rules in `parameterRules.ts`. A choice is a scenario's entry for one module, such as `{ id: 'raft', … }`.
  * The input is not yet validated, and anything invalid is left for the parser to report.
  */
-import { catalog } from '../catalog.ts';
-import type { Command } from '../contract/command.ts';
-import type { Entry } from '../contract/entry.ts';
-import type { Params, Value } from '../contract/params.ts';
-import { several, single } from '../contract/scenario.ts';
-import { checkValue, isObject, type JsonObject, show } from '../contract/values.ts';
-import { legacyParameters } from './legacyParameters.ts';
+import type { RunSpec } from '../../../content/schema/document.ts';
+import { catalog } from '../../../engine/catalog.ts';
+import type { Command } from '../../../engine/contract/command.ts';
+import type { Entry } from '../../../engine/contract/entry.ts';
+import type { Params, Value } from '../../../engine/contract/params.ts';
+import { several, single } from '../../../engine/contract/scenario.ts';
+import { checkValue, isObject, type JsonObject, show } from '../../../engine/contract/values.ts';
+import { legacyParameters, renamedModules, renamedParameters } from './parameterRules.ts';
 
 type Family = keyof typeof catalog;
 
-/** A module by its current id, or by its former one, `was`. */
-export function findModule(family: Family, id: unknown): Entry | undefined {
-  if (typeof id !== 'string') return undefined;
-  return catalog[family].get(id) ?? [...catalog[family].values()].find(({ was }) => was === id);
-}
+/** A module by its present or former id. */
+export const findModule = (family: Family, id: unknown): Entry | undefined =>
+  typeof id === 'string' ? catalog[family].get(renamedModules[`${family}.${id}`] ?? id) : undefined;
 
-/** The current name of a parameter that may have been renamed. */
-export const currentKey = (params: Params, key: string): string =>
-  Object.keys(params).find((name) => params[name].was === key) ?? key;
+/** The present name of a parameter that may have been renamed. */
+function currentKey(params: Params, key: string): string {
+  const successor = renamedParameters.get(key);
+  return successor !== undefined && Object.hasOwn(params, successor) ? successor : key;
+}
 
 export const acceptsValue = (params: Params, key: string, value: unknown): boolean =>
   Object.hasOwn(params, key) && checkValue(params[key], value, key) === null;
 
-/** Upgrades the module choice at `path`, adding a notice for each change. Returns the same object if there is none. */
+/** Upgrades the module choice at `path`, adding a notice for each change that is more than a new name. */
 export function upgradeChoice(
   family: Family,
   path: string,
@@ -52,7 +53,8 @@ export function upgradeChoice(
     upgraded = Object.fromEntries([...kept, ...successors]);
     notices.push(`${path}.${key} = ${show(value)} ${describeReplacement(path, successors)}.`);
   }
-  return upgraded;
+  const renamed = Object.entries(upgraded).map(([key, value]) => [currentKey(module.params, key), value]);
+  return { ...Object.fromEntries(renamed), id: module.id };
 }
 
 /** The rule for each outdated parameter of a module. */
@@ -65,7 +67,7 @@ function describeReplacement(path: string, successors: readonly [string, Value][
 }
 
 /** Upgrades every module of a scenario, without filling in defaults. */
-export function upgradeScenario<T>(scenario: T, notices: string[]): T {
+function upgradeScenario<T>(scenario: T, notices: string[]): T {
   if (!isObject(scenario)) return scenario;
   const upgraded: JsonObject = {};
   // A scenario has one module of each family in `single`, and a list for each in `several`.
@@ -129,10 +131,16 @@ function upgradeSetCommand(
 ): Command[] {
   // The command is upgraded like a choice that sets only this parameter.
   const choice = { id: module.id, [key]: command.value };
-  const upgraded = upgradeChoice(family, owner, choice, notices);
-  const isAtMostRenamed = upgraded === choice;
-  if (isAtMostRenamed) return [{ ...command, path: `${owner}.${currentKey(module.params, key)}` }];
+  const replacements: string[] = [];
+  const upgraded = upgradeChoice(family, owner, choice, replacements);
+  if (replacements.length === 0) return [{ ...command, path: `${owner}.${currentKey(module.params, key)}` }];
+  notices.push(...replacements);
   const liveKeys = Object.keys(upgraded).filter((name) => module.params[name]?.live);
   if (liveKeys.length === 0) notices.push(`Commands that set ${command.path} during the run were removed.`);
   return liveKeys.map((name) => ({ ...command, path: `${owner}.${name}`, value: upgraded[name] as Value }));
+}
+
+export function withPresentParameters(run: RunSpec, notices: string[]): RunSpec {
+  const scenario = upgradeScenario(run.scenario, notices);
+  return { scenario, commands: upgradeCommands(scenario, run.commands, notices) };
 }

@@ -1,0 +1,20 @@
+/**
+ * The one place where stored runs get today's names, so that the engine and the page know no others. To rename
+ * something that users store, add a row to a step's table, or a step to the list.
+ */
+import type { RunSpec } from '../../../content/schema/document.ts';
+import { withPresentParameters } from './parameters.ts';
+import { withPresentRoles } from './roles.ts';
+
+/** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
+type Step = (run: RunSpec, notices: string[]) => RunSpec;
+
+/** Each step sees the result of those before it. */
+const STEPS: readonly Step[] = [withPresentParameters, withPresentRoles];
+
+export const migrateRun = <Run extends RunSpec>(run: Run, notices: string[] = []): Run =>
+  STEPS.reduce((current, step) => ({ ...current, ...step(current, notices) }), run);
+
+/** For a scenario that is stored without commands, as in the header of a study's table. */
+export const migrateScenario = (scenario: unknown): unknown =>
+  migrateRun({ scenario: scenario as RunSpec['scenario'], commands: [] }).scenario;
