@@ -2,8 +2,9 @@
  * The library's `run`, which the command `murmuration run` also uses. It loads a scenario, applies the overrides,
  * and simulates it together with its pinned runs: the other runs that a link or file holds for comparison.
  */
-import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
+import type { RunSpec } from '../../content/schema/document.ts';
 import { sourceQuestion } from '../../document/links/readQuestion.ts';
+import { isSameValue } from '../../document/parameters.ts';
 import type { Design } from '../../content/questions/question.ts';
 import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import type { Command } from '../../engine/contract/command.ts';
@@ -16,13 +17,14 @@ import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { ImportReport } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { listUnfinished, metricsOf, readMetrics } from '../../analysis/studies/metrics.ts';
-import { patched, valueAt } from '../../analysis/studies/patched.ts';
+import { patched } from '../../analysis/studies/patched.ts';
 import { simulate } from '../../analysis/studies/executeRun.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { rejectValue } from '../../engine/contract/values.ts';
 import { rejectUnknownOptions } from './knownOptions.ts';
 import { checkMemory } from './memory.ts';
+import { splitOverrides } from './overrides.ts';
 import { finishWatched } from './sandbox.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
@@ -49,7 +51,7 @@ export interface Outcome {
   stoppedAt?: number;
   /** All metrics by full name, such as "world.sent". One without a value, such as the time to finish unfinished work, is NaN. */
   measures: Readonly<Record<string, number>>;
-  /** What was migrated or ignored when the link or file was opened. Absent if nothing was. */
+  /** What was migrated or ignored when the link or file was opened, and which overrides a pinned run did not take. */
   notices?: readonly string[];
   /** Warnings about imported data, the simulation and the work limit. Absent if there are none. */
   warnings?: readonly string[];
@@ -89,36 +91,32 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
   if (maxEvents !== undefined && !(Number.isSafeInteger(maxEvents) && maxEvents > 0))
     rejectValue('maxEvents', maxEvents, 'a positive whole number');
   const loaded = loadSource(scenario);
-  const { document, notices } = loaded;
+  const { document } = loaded;
   // A scenario that came from a question, and was not edited since, is one of that question's labelled designs.
   const source = loaded.question?.edited ? null : sourceQuestion(loaded);
   const design = source ? selectedDesign(source.question, source.setting) : undefined;
   const set = { ...options.set, ...(options.seed !== undefined && { seed: options.seed }) };
   const commands = [...document.commands, ...(options.commands ?? [])];
   const main = runOne({ scenario: document.scenario, commands }, { ...options, set });
+  const overrides = document.pinned.map((spec) => splitOverrides(spec, document, set));
   const pinned = document.pinned.map((spec, i) => ({
-    ...runOne(spec, { ...options, set: applicableOverrides(spec.scenario, set) }),
+    ...runOne(spec, { ...options, set: overrides[i].shared }),
     label: spec.label ?? `Pinned run ${i + 1}`,
   }));
-  const warnings = [...(main.outcome.warnings ?? []), ...overrideWarnings(document, set, design)];
+  const keepers = overrides.flatMap(({ kept }, i) =>
+    kept.length > 0 ? `"${pinned[i].label}" keeps its own ${kept.join(' and ')}.` : [],
+  );
+  const notices = [...loaded.notices, ...keepers];
+  const warnings = [...(main.outcome.warnings ?? []), ...designWarnings(set, design)];
   const outcome = {
     ...main.outcome,
     ...(warnings.length > 0 && { warnings }),
     ...(notices.length > 0 && { notices }),
     ...(pinned.length > 0 && { pinned: pinned.map((pin) => ({ label: pin.label, ...pin.outcome })) }),
   };
-  return { outcome, runs: [{ ...main, label: document.label }, ...pinned], source };
-}
-
-/** Leaves out the parameters of a module that a pinned run lacks, unless the overrides also choose that module. */
-function applicableOverrides(scenario: RunSpec['scenario'], overrides: ByPath): ByPath {
-  const target = patched(scenario, overrides);
-  const applies = (path: string): boolean => {
-    // The "protocol" of "protocol.fanout". It is empty for a top-level field, such as "seed".
-    const modulePath = path.split('.').slice(0, -1).join('.');
-    return modulePath === '' || valueAt(target, `${modulePath}.id`) !== undefined;
-  };
-  return Object.fromEntries(Object.entries(overrides).filter(([path]) => applies(path)));
+  // The main run takes every override, so its label may stand for a value that it no longer has.
+  const label = keepers.length > 0 ? undefined : document.label;
+  return { outcome, runs: [{ ...main, label }, ...pinned], source };
 }
 
 function describeWarmUp({ environment, agents }: Scenario): string {
@@ -174,20 +172,10 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
   };
 }
 
-/** Warns where an override replaces a value that the label of a pinned run or design may stand for. */
-function overrideWarnings(
-  { scenario, pinned }: PlaygroundDocument,
-  overrides: ByPath,
-  design?: Design,
-): string[] {
-  const differ = (a: unknown, b: unknown): boolean => JSON.stringify(a) !== JSON.stringify(b);
-  return Object.entries(overrides).flatMap(([path, value]) => {
-    const reached = pinned.filter((pin) => path in applicableOverrides(pin.scenario, overrides));
-    const runs = `${reached.length === pinned.length ? 'all ' : ''}${reached.length + 1} runs`;
-    if (reached.some((pin) => differ(valueAt(pin.scenario, path), valueAt(scenario, path))))
-      return `Setting ${path} applies to ${runs}, so they no longer differ in it, whatever their labels say.`;
-    if (design && Object.hasOwn(design.patch, path) && differ(design.patch[path], value))
-      return `Setting ${path} changes the design "${design.label}", so its label may no longer apply.`;
-    return [];
-  });
+/** Warns where an override replaces a value that the label of a question's design may stand for. */
+function designWarnings(overrides: ByPath, design?: Design): string[] {
+  if (!design) return [];
+  return Object.keys(overrides)
+    .filter((path) => Object.hasOwn(design.patch, path) && !isSameValue(design.patch[path], overrides[path]))
+    .map((path) => `Setting ${path} changes the design "${design.label}", so its label may no longer apply.`);
 }

@@ -7,6 +7,7 @@ import { runWithReport } from '../../../src/node/package/run.ts';
 import { loadSource } from '../../../src/node/package/source.ts';
 import { studyWithLabels } from '../../../src/node/package/study.ts';
 import { createTempFolder } from '../../helpers/folder.ts';
+import { smallScenario } from '../../helpers/layers.ts';
 
 const file = createTempFolder();
 const small = { set: { agents: 8 }, seconds: 1 };
@@ -25,12 +26,33 @@ it('defines the main metrics', () => {
 });
 
 it('warns when an override contradicts a label', () => {
-  expect(runMessages(runWithReport('large-gossip', small)).warnings.join()).toContain(
-    'agents applies to all 3 runs',
-  );
   expect(runWithReport('gossip', small).outcome.warnings).toBeUndefined();
   const { outcome } = runWithReport('gossip', { set: { agents: 8, 'protocol.id': 'flooding' } });
   expect(outcome.warnings?.join()).toContain('changes the design "Broadcast"');
+});
+
+it('lets each compared run keep what defines it', () => {
+  const { outcome, runs } = runWithReport('playground?example=gossip', {
+    set: { agents: 8, 'protocol.id': 'flooding' },
+    seconds: 1,
+  });
+  const [before] = loadSource('playground?example=gossip').document.pinned;
+  expect(runs.map(({ label, scenario }) => [label, scenario.agents, scenario.protocol.id])).toEqual([
+    [undefined, 8, 'flooding'],
+    [before.label, 8, before.scenario.protocol.id],
+  ]);
+  expect(outcome.notices).toEqual([`"${before.label}" keeps its own protocol.id.`]);
+});
+
+it.each([
+  [{ 'protocol.fanout': 5 }, { id: 'gossip', fanout: 4 }],
+  [{ 'protocol.id': 'flooding' }, { id: 'gossip', fanout: 4 }],
+  [{ 'protocol.mode': 'pull' }, { id: 'gossip', fanout: 4, mode: 'pull' }],
+])('with %j, a kept run with its own fanout has %j', (set, protocol) => {
+  const withFanout = (fanout: number) => ({ ...smallScenario, protocol: { id: 'gossip', fanout } });
+  const saved = { scenario: withFanout(2), pinned: [{ scenario: withFanout(4) }] };
+  const { runs } = runWithReport(saved, { set, seconds: 1 });
+  expect(runs[1].scenario.protocol).toMatchObject(protocol);
 });
 
 it('sets a parameter only in the runs that have its module', () => {
