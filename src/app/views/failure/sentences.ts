@@ -17,7 +17,7 @@ function joinList(items: readonly string[]): string {
     distinct.length > MAX_LISTED
       ? [...distinct.slice(0, MAX_LISTED - 1), `${distinct.length - MAX_LISTED + 1} others`]
       : distinct;
-  return shown.length < 2 ? shown.join('') : `${shown.slice(0, -1).join(', ')} and ${shown.at(-1)}`;
+  return new Intl.ListFormat('en-GB').format(shown);
 }
 
 const listAgents = (names: Names, causes: readonly Cause[]): string =>
