@@ -130,14 +130,17 @@ describe('one agent against a team', () => {
 });
 
 describe('the shipped runs', () => {
-  it.each([0, 1])('of study %d match the engine (if not, run `npm run answers -- my-task`)', (index) => {
-    const fresh = computeSamples({ ...listShippedStudies()[index], vary: { agents: [4] }, seeds: 2 }, 1);
-    expect(fresh).toHaveLength(6);
-    for (const { design: id, at, outcomes } of fresh) {
-      const stored = shipped[index].filter((one) => one.design === id);
-      expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(outcomes);
-    }
-  });
+  it.each([0, 1])(
+    'of study %d match the engine (if not, run `npm run generate -- answers my-task`)',
+    (index) => {
+      const fresh = computeSamples({ ...listShippedStudies()[index], vary: { agents: [4] }, seeds: 2 }, 1);
+      expect(fresh).toHaveLength(6);
+      for (const { design: id, at, outcomes } of fresh) {
+        const stored = shipped[index].filter((one) => one.design === id);
+        expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(outcomes);
+      }
+    },
+  );
 
   it('recommend a team only if one agent overlooks subtasks', () => {
     const [fitted, none] = shipped.map(

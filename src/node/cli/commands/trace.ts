@@ -77,7 +77,7 @@ export function addTrace(program: Command): void {
     .option(
       '--scores <file>',
       'a CSV of trace id (or file name) and score; may be repeated',
-      (path, paths: string[] = []) => [...paths, path],
+      (path, paths: string[] | undefined = []) => [...paths, path],
     )
     .option('--score-key <key>', 'the attribute with the score, if the traces record several')
     .addOption(
