@@ -39,8 +39,8 @@ export interface DemoRequest {
   presets: readonly Scenario[];
   /** The user's settings that are already part of the presets. */
   chosen: readonly string[];
-  /** True if the user has kept a run to compare with, which another setting would make unfair. */
-  isComparing: boolean;
+  /** True if the user has kept a run, which another setting would make unfair, or has drawn on the scenario's map. */
+  keepsScenario: boolean;
 }
 
 export interface DemoChoice {
@@ -215,7 +215,14 @@ function hasSetting(before: Scenario, after: Scenario, name: string): boolean {
 }
 
 /** The scenario with which a module opens: its demo, with the user's settings wherever they fit. */
-export function chooseDemo({ family, id, scenario, presets, chosen, isComparing }: DemoRequest): DemoChoice {
+export function chooseDemo({
+  family,
+  id,
+  scenario,
+  presets,
+  chosen,
+  keepsScenario,
+}: DemoRequest): DemoChoice {
   const { demo } = moduleOf(family, id);
   if (!demo) throw new RangeError(`${family}: "${id}" has no demo; expected a built-in module`);
   const settings = new Set([...chosen, ...findUserSettings(scenario, presets)]);
@@ -224,7 +231,7 @@ export function chooseDemo({ family, id, scenario, presets, chosen, isComparing 
   const isInPlace =
     family !== 'environment' &&
     fits(scenario, family, id) &&
-    (isComparing || keepsEnvironment(source, family, plain));
+    (keepsScenario || keepsEnvironment(source, family, plain));
   const result = isInPlace
     ? chooseModule(scenario, family, id, 0)
     : withUserSettings(plain, source, family, demo);

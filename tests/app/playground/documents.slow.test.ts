@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
@@ -15,7 +16,7 @@ const { openFile, setText } = await import('../../../src/app/playground/files/st
 const { goBackTo, removeRun, renameRun, sendToRun } = await import(
   '../../../src/app/playground/store/pinning.ts'
 );
-const { chooseModule, combineModule, removeModule, revealModule } = await import(
+const { chooseModule, combineModule, removeModule, revealModule, showModule } = await import(
   '../../../src/app/playground/controls/store/choosing.ts'
 );
 const { modulesOf } = await import('../../../src/document/parameters.ts');
@@ -259,6 +260,19 @@ describe('a module', () => {
     await removeModule(controller, second);
     expect(controller.state.document.scenario.remedies).toMatchObject([{ id: 'shed' }, { id: 'breaker' }]);
   });
+
+  it.each([showModule, combineModule])(
+    'that learns joins the maze in which the user has drawn: %o',
+    async (choose) => {
+      const maze = findShipped('playground?example=q-learning') ?? expect.unreachable();
+      await controller.open(maze, { time: 0 });
+      await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
+      await choose(controller, 'learner', 'sarsa');
+      const { scenario, commands } = controller.state.document;
+      expect(scenario.environment).toEqual(maze.scenario.environment);
+      expect([scenario.learner?.id, commands]).toMatchObject(['sarsa', [{ do: 'place', cells: [4, 13] }]]);
+    },
+  );
 
   it('that fits leaves the rest of the system as it is', async () => {
     await combineModule(controller, 'protocol', 'flooding');
