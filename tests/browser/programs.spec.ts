@@ -31,8 +31,11 @@ test('a program runs from a link and from an exported file, and an endless loop 
   await expect(editorIn(page)).toContainText('while (true) {}');
 
   await app.press('Share');
+  await expect(page.getByText('as text that has not run')).toBeVisible();
   const offline = await openOffline(await app.save('Download HTML file'));
-  await expect(statusIn(offline.page)).toHaveText('Running as the protocol.');
+  await expect(statusIn(offline.page)).toContainText('not running yet');
+  await editorIn(offline.page).press('Control+End');
+  await expect(editorIn(offline.page)).toContainText('while (true) {}');
   await expect(offline.page.getByRole('region', { name: 'Log' })).toContainText('Update 1 appears');
 });
 
@@ -59,11 +62,11 @@ test('two tabs lose no draft, and Save includes edits that were never run', { ta
 
   await editorIn(page).blur();
   const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Control+s')]);
-  expect(readFileSync(await download.path(), 'utf8')).toContain('// first tab');
-  await appendLine(page, '(');
-  await editorIn(page).blur();
-  await page.keyboard.press('Control+s');
-  await expect(page.getByText('does not contain your edits')).toBeVisible();
+  const { scenario: running, view } = JSON.parse(readFileSync(await download.path(), 'utf8'));
+  expect([running.protocol.source, view.unrunProgram.source]).toEqual([
+    'agent({});',
+    'agent({});\n// first tab',
+  ]);
 });
 
 test('a dropped program opens in the Code tab, even with a syntax error @quick', async ({ lab, page }) => {

@@ -16,6 +16,9 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
         time={capture.time}
         onChange={(patch) => setStage({ ...stage, ...patch })}
       />
+      {playground?.view.unrunProgram && (
+        <p className="muted">Your edits in the Code tab are included, as text that has not run.</p>
+      )}
       <ShareLinks title={capture.title} hash={hash} documents={[playground]} options={stage} />
     </div>
   );

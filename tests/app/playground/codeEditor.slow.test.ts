@@ -1,5 +1,8 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import '../../../src/node/package/sandbox.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { createCheckRunner } from '../../../src/programs/checks/runner.ts';
 import { flooding } from '../../../src/programs/sources/dissemination.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
@@ -10,6 +13,7 @@ stubBrowser({ session: () => new SessionService(), checks: createCheckRunner });
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
 const { CodeEditor, getCodeEditor } = await import('../../../src/app/playground/code/store/codeEditor.ts');
 const { draftStore, findDraft } = await import('../../../src/app/playground/code/store/drafts.ts');
+const { withUnrunProgram } = await import('../../../src/app/playground/store/codeEditors.ts');
 const { itemStore } = await import('../../../src/app/common/store/work/items.ts');
 const { openProgramFile } = await import('../../../src/app/playground/code/store/programFile.ts');
 
@@ -35,17 +39,17 @@ async function openEditor() {
 it('saves edits as a draft of the running program, which another editor finds', async () => {
   const { controller, editor, scenario } = await openEditor();
   editor.edit(flooding);
-  expect([editor.unrunSource, findDraft(flooding)]).toEqual([null, undefined]);
+  expect([editor.unrunProgram, findDraft(flooding)]).toEqual([undefined, undefined]);
   editor.edit(edited);
-  expect(editor.unrunSource).toBe(edited);
+  expect(editor.unrunProgram?.source).toBe(edited);
   const reloaded = new CodeEditor(controller);
   reloaded.follow(scenario());
   expect(reloaded.state.source).toBe(edited);
-  expect(await editor.runEdits()).toBe(true);
+  expect(await editor.run()).toBe(true);
   expect(scenario()).toMatchObject({ agents: 2, protocol: { source: edited } });
   const [id, draft] = findDraft(edited) ?? expect.unreachable();
   saveInOtherTab('program', id, { ...draft, source: 'From another tab' });
-  expect(editor.unrunSource).toBe('From another tab');
+  expect(editor.unrunProgram?.source).toBe('From another tab');
 });
 
 it('keeps the run and the text if a program cannot start, and the draft if a shown solution runs', async () => {
@@ -84,6 +88,52 @@ it('replays a counterexample, and solves the exercise in its own scenario once t
   expect([editor.isReplaying, editor.state.side]).toEqual([false, 'network']);
   expect(scenario()).toMatchObject({ seed: 1, agents: 2, protocol: { source: edited } });
   expect(draftStore.getState().get('exercise-1')?.source).toBe(edited);
+});
+
+/** The document as a link gives it back, in a new Playground. */
+async function reopen(saved: PlaygroundDocument) {
+  const controller = new PlaygroundController();
+  onTestFinished(() => controller.close());
+  await controller.open(loadLink(encodeLink(saved)).document);
+  const editor = getCodeEditor(controller);
+  editor.follow(controller.state.document.scenario);
+  return { controller, editor };
+}
+
+it('shares an edit that has not run as text, which the reader can run', async () => {
+  const author = await openEditor();
+  author.editor.edit(edited);
+  const shared = withUnrunProgram(author.controller, author.controller.state.document);
+  itemStore.setState(new Map(), true);
+  const { controller, editor } = await reopen(shared);
+  expect([editor.state.source, controller.state.document.scenario.protocol.source]).toEqual([
+    edited,
+    flooding,
+  ]);
+  expect(await editor.run()).toBe(true);
+  const { scenario, view } = withUnrunProgram(controller, controller.state.document);
+  expect([scenario.protocol.source, view.unrunProgram]).toEqual([edited, undefined]);
+});
+
+it('checks the user’s own size after a reload in a counterexample that has fewer agents', async () => {
+  const before = await openEditor();
+  await before.controller.restart({ agents: 4 });
+  before.editor.edit(flooding.replaceAll(/me\.(send|broadcast)\w*/g, 'void '));
+  await before.editor.checker.check();
+  const [found] =
+    before.editor.state.checked?.report.properties.flatMap((one) => one.counterexample ?? []) ?? [];
+  await before.editor.checker.replay(found);
+  expect(before.scenario().agents).toBe(2);
+
+  const { controller, editor } = await reopen(before.controller.state.document);
+  expect(editor.isReplaying).toBe(true);
+  editor.edit(edited);
+  await editor.checker.check();
+  expect(editor.state.checked).toMatchObject({
+    request: { scenario: { agents: 4 } },
+    report: { passed: true },
+  });
+  expect([editor.isReplaying, controller.state.document.scenario.agents]).toEqual([false, 4]);
 });
 
 it('reports nothing of a cancelled check', async () => {

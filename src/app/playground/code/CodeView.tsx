@@ -99,7 +99,7 @@ function describeStatus(
     return editor.findNeededStarter()
       ? `A separate starter, not this system’s code. Run code opens its own scenario, with it as the ${family}.`
       : `Not running yet. Run code makes this program the ${family}.`;
-  if (running.source !== source) return 'Edited and saved in this browser. Run code or Check starts it.';
+  if (running.source !== source) return 'Edited, and not running yet. Run code or Check starts it.';
   return editor.isReplaying ? 'This run has the faults of the counterexample.' : `Running as the ${family}.`;
 }
 

@@ -22,10 +22,11 @@ interface Editor {
 /** Counterexamples with more agents are easier to follow in the network view. */
 const MAX_AGENTS_IN_SEQUENCE = 8;
 
-const withoutPrograms = (scenario: Scenario): object => ({
-  ...scenario,
-  ...Object.fromEntries(programsOf(scenario).map(({ family }) => [family, null])),
-});
+function withoutPrograms(scenario: Scenario): Partial<Scenario> {
+  const rest: Partial<Scenario> = { ...scenario };
+  for (const { family } of programsOf(scenario)) delete rest[family];
+  return rest;
+}
 
 /**
  * Checks the program in the Code tab. A check that fails gives a counterexample: a run in which the program violates
@@ -36,8 +37,8 @@ export class CodeChecker {
   private readonly editor: Editor;
   private readonly store: StoreApi<CodeState>;
   private checking = new AbortController();
-  /** The scenario of the counterexample that was last replayed, and the document whose check found it. */
-  private replayed: { scenario: Scenario; original: PlaygroundDocument } | null = null;
+  /** The document whose check found the counterexample that was last replayed. A reload leaves only its scenario. */
+  private original: PlaygroundDocument | null = null;
 
   constructor(controller: PlaygroundController, editor: Editor) {
     this.controller = controller;
@@ -55,8 +56,16 @@ export class CodeChecker {
 
   /** The document that Check examines. During a replay, that is still the one in which the counterexample was found. */
   private get documentToCheck(): PlaygroundDocument {
-    const beforeReplay = this.isReplaying ? this.replayed?.original : undefined;
-    return this.state.exercise?.document ?? beforeReplay ?? this.controller.state.document;
+    const { document } = this.controller.state;
+    const { exercise } = this.state;
+    if (exercise || !this.isReplaying) return exercise?.document ?? document;
+    const { scenario, view } = document;
+    const rebuilt = { ...document, pinned: [], view: { ...view, duration: undefined } };
+    const programs = Object.fromEntries(programsOf(scenario).map(({ family }) => [family, scenario[family]]));
+    return {
+      ...(this.original ?? rebuilt),
+      scenario: { ...programs, ...view.counterexample?.checked } as Scenario,
+    };
   }
 
   /** Runs the source in the editor, and checks it. */
@@ -109,10 +118,10 @@ export class CodeChecker {
     this.store.setState({ progress: null });
   }
 
-  /** Cancels any check, and forgets the counterexample that was replayed. */
+  /** Cancels any check, and forgets the document that was checked. */
   reset(): void {
     this.cancelCheck();
-    this.replayed = null;
+    this.original = null;
   }
 
   /** Opens a counterexample of the latest check. Edits that were made since stay in the editor. */
@@ -127,7 +136,11 @@ export class CodeChecker {
       controller.state.document.view,
     );
     this.editor.keepTextFor({ family, source: checked.source });
-    this.replayed = { scenario, original: { ...original, scenario: checked.request.scenario } };
+    this.original = original;
+    document.view.counterexample = {
+      found: withoutPrograms(scenario),
+      checked: withoutPrograms(checked.request.scenario),
+    };
     await controller.open(document);
     const showsMessages = family === 'protocol' && scenario.agents <= MAX_AGENTS_IN_SEQUENCE;
     this.store.setState({ side: showsMessages ? 'sequence' : 'network' });
@@ -138,19 +151,26 @@ export class CodeChecker {
     const { controller, documentToCheck: original } = this;
     const { family } = this.state;
     const { scenario, view } = controller.state.document;
-    this.replayed = null;
+    this.original = null;
     this.store.setState({ side: 'network' });
     return controller.open({
       ...original,
       scenario: { ...original.scenario, [family]: scenario[family] },
       commands: [],
-      view: { ...original.view, main: 'code', controls: view.controls, check: view.check, time: undefined },
+      view: {
+        ...original.view,
+        main: 'code',
+        controls: view.controls,
+        check: view.check,
+        time: undefined,
+        counterexample: undefined,
+      },
     });
   }
 
   /** Whether the scenario on screen is still the counterexample's. Its program may have been edited since. */
   get isReplaying(): boolean {
-    if (!this.replayed) return false;
-    return isSameValue(withoutPrograms(this.replayed.scenario), withoutPrograms(this.scenarioOnScreen));
+    const { view, scenario } = this.controller.state.document;
+    return isSameValue(view.counterexample?.found, withoutPrograms(scenario));
   }
 }

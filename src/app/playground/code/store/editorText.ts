@@ -35,7 +35,6 @@ export class EditorText {
 
   edit(source: string): void {
     const shown = this.store.getState().source;
-    if (source === shown) return;
     if (this.isUnsaved) this.keepDraftUnless([shown, source]);
     this.write(source);
   }
