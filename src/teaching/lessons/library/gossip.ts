@@ -79,7 +79,11 @@ export const gossip: BuiltInLesson = {
       {
         title: 'Does gossip beat broadcast?',
         text: 'In a broadcast, the source sends one message to each agent, and nothing is wasted. With 8 agents, that is just ahead of gossip.\n\nBut one agent can send only so fast. Gossip shares the sending: with 1,000 agents it is over 20 times faster.',
-        ...playableExample('gossip', { views: ['scaling', 'compare', 'network'] }),
+        ...playableExample('gossip', {
+          views: ['scaling', 'compare', 'network'],
+          // On linear axes, the crossing among the small groups could not be seen.
+          view: { scaling: { tile: true, measure: 'time', axes: 'log-log' } },
+        }),
         controls: ['agents', 'network.bandwidth'],
         notes:
           'Each point is a mean over many seeds, with a 95% confidence interval. Ask which design students would choose for a five-node cluster. Raise Sending limit to move the crossing.',
