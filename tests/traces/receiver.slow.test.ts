@@ -200,3 +200,9 @@ it('fails if its port is taken', async () => {
   const port = Number(new URL((await start()).address).port);
   await expect(start({ port })).rejects.toThrow(`port ${port} is not available`);
 });
+
+it('appends to no file of another kind', async () => {
+  const out = file('notes.txt', 'My notes\n');
+  await expect(start({ out })).rejects.toThrow('a file that this option did not write');
+  expect(readFileSync(out, 'utf8')).toBe('My notes\n');
+});

@@ -134,6 +134,16 @@ it('fails for an unknown evidence family', () => {
   expect(() => run(COMMAND, ['evidence', '--family', 'nope'])).toThrow(/exit 2\n[^]*nope/);
 });
 
+it.each(['--json', '--rows'])('evidence %s replaces its own file, but no other', (option) => {
+  const write = (name: string) =>
+    run(COMMAND, ['evidence', '--id', '^PS-contract-others-n50$', option, name]);
+  write(`own${option}.json`);
+  write(`own${option}.json`);
+  const cases = file('tarball/cases.json', '[{"id":"mine"}]');
+  expect(() => write(cases)).toThrow(/exit 2\n[^]*did not write/);
+  expect(readFileSync(cases, 'utf8')).toBe('[{"id":"mine"}]');
+});
+
 it('has documented types that work with tsc --declaration', () => {
   file(
     'tarball/own.ts',

@@ -1,11 +1,15 @@
+import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
+import { loadText } from '../../../src/document/links/load.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { run } from '../../../src/node/package/run.ts';
 import { murmuration } from '../../helpers/command.ts';
 import { createTempFolder } from '../../helpers/folder.ts';
 import { graphRunsText, repeat } from './graphRuns.ts';
 
-const runs = createTempFolder()(
+const createTempFile = createTempFolder();
+const runs = createTempFile(
   'runs.jsonl',
   graphRunsText(repeat(5, [['plan'], [{ node: 'work', copies: 2 }]])),
 );
@@ -24,10 +28,18 @@ it('predicts, and saves a scenario that runs the same way', async () => {
   expect(measures['environment.seconds']).toBeCloseTo(4);
 }, 60_000);
 
-it('does not save over a trace', async () => {
-  const { code, error } = await murmuration('trace', dirname(runs), '--workflow', runs);
-  expect(code).not.toBe(0);
-  expect(error).toContain('one of the traces');
+it('saves over its own file, but over no other', async () => {
+  const own = join(dirname(runs), 'own.json');
+  const save = (path: string) => murmuration('trace', runs, '--predict', 'work=each', '--workflow', path);
+  expect([(await save(own)).code, (await save(own)).code]).toEqual([0, 0]);
+  const { document, notices } = loadText(readFileSync(own, 'utf8'), own);
+  expect(notices).toEqual([]);
+  const savedByPage = createTempFile('edited.json', encodeFile(document));
+  for (const path of [runs, savedByPage]) {
+    const before = readFileSync(path, 'utf8');
+    expect(await save(path)).toMatchObject({ code: 2, error: expect.stringContaining('did not write') });
+    expect(readFileSync(path, 'utf8')).toBe(before);
+  }
 }, 60_000);
 
 it('replays an input of one run', async () => {

@@ -3,11 +3,12 @@
  * receives traces live. `analyze` chooses among the first three.
  */
 import { readFile, writeFile } from 'node:fs/promises';
-import { resolve } from 'node:path';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { encodeFile } from '../../../document/links/savedFile.ts';
+import { isObject } from '../../../engine/contract/values.ts';
 import { decodeText } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
+import { refuseForeignFile } from '../../package/ownFile.ts';
 import { replayTrace } from '../../package/replay.ts';
 import { readTraces } from '../../package/traces.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
@@ -36,6 +37,8 @@ const MAX_LISTED_KEYS = 30;
 
 /** In `PricesByModel`, the key of the prices that were given without a model's name. */
 const ALL_MODELS = '';
+/** Marks a saved workflow as this command's own. The page drops the mark, so a user's edited copy is never replaced. */
+const WORKFLOW_WRITER = 'murmuration trace';
 const PREDICT_HINT = '--predict width=16,concurrency=4 learns the workflow of these runs, and predicts it.';
 const REPLAY_HINT = '--predict NAME.speed=2,concurrency=2 replays this run after a change.';
 
@@ -140,10 +143,8 @@ function parseSettings(text: string, previous: TraceOptions['predict']): TraceOp
 }
 
 async function learn(traces: TraceSet, { predict, workflow, price }: TraceOptions): Promise<WorkflowReport> {
-  if (workflow !== undefined && traces.traces.some(({ file }) => file && resolve(file) === resolve(workflow)))
-    throw new RangeError(
-      `--workflow ${workflow}: one of the traces; expected a file to save the scenario in`,
-    );
+  if (workflow !== undefined)
+    refuseForeignFile('--workflow', workflow, (json) => isObject(json) && json.writtenBy === WORKFLOW_WRITER);
   const { learnWithDocument } = await import('../../package/workflow.ts');
   const prices = { prices: price?.get(ALL_MODELS), modelPrices: price };
   const { report, document } = withContext(predict ? '--predict' : '--workflow', () =>
@@ -151,7 +152,7 @@ async function learn(traces: TraceSet, { predict, workflow, price }: TraceOption
   );
   for (const warning of report.warnings) printWarning(warning);
   if (workflow !== undefined)
-    await writeFile(workflow, encodeFile(document)).catch((error: NodeJS.ErrnoException) => {
+    await writeFile(workflow, encodeFile(document, WORKFLOW_WRITER)).catch((error: NodeJS.ErrnoException) => {
       throw new RangeError(
         `--workflow ${workflow}: ${error.code === 'ENOENT' ? 'no such folder' : error.message}`,
       );
