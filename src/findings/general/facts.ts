@@ -10,8 +10,6 @@ export interface Topic extends Subject {
   kind?: 'time' | 'cost';
   /** The measure counts what the runs send, and so may be called "the cost". */
   isTraffic?: boolean;
-  /** Names higher values of the axis in the plural, if not "More" and what it counts: "Larger spikes". */
-  growth?: string;
   /** The visitor has chosen another measure than the one that the example's title asks about. */
   isChosen?: boolean;
   /** Stands for the measure once an earlier sentence has named it. */

@@ -100,9 +100,8 @@ const nameCounted = ({ formatSize }: Topic): string | undefined => /^2 (.+)/.exe
 
 /** The subject for a move along the axis, and the ending that its verbs take. */
 function nameGrowth(topic: Topic): { more: string; s: string } {
-  const { growth, parameter } = topic;
+  const { parameter } = topic;
   const counted = nameCounted(topic);
-  if (growth) return { more: growth, s: '' };
   return parameter && counted !== parameter.name
     ? { more: `Increasing ${nameParameter(parameter)}`, s: 's' }
     : { more: `More ${counted ?? 'agents'}`, s: '' };
