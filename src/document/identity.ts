@@ -13,9 +13,9 @@ import type { Catalog } from './parameters.ts';
 const isIdentified = ({ design, colour, own }: PinnedRun): boolean =>
   design !== undefined && colour !== undefined && own !== undefined;
 
-/** The id for a run that no author has given one. That of a removed run is taken for as long as it is selected. */
-function findFreeId({ aside = [], view }: PlaygroundDocument, runs: readonly PinnedRun[]): string {
-  const taken = [view.selected, ...[...runs, ...aside].map(({ design }) => design)];
+/** The id for a run that no author has given one. It must not depend on the view, whose `selected` names it. */
+function findFreeId({ aside = [] }: PlaygroundDocument, runs: readonly PinnedRun[]): string {
+  const taken = [...runs, ...aside].map(({ design }) => design);
   let number = 1;
   while (taken.includes(`run ${number}`)) number += 1;
   return `run ${number}`;

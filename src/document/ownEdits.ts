@@ -5,10 +5,23 @@ import type { Scenario } from '../engine/contract/scenario.ts';
 import { carryCommands } from './carriedCommands.ts';
 import { labelAfterChange } from './givenLabels.ts';
 import { identify } from './identity.ts';
+import { optionOf, readOptionId } from './options.ts';
 import { listSettingsToOwn, wouldFollow } from './ownSettings.ts';
 import { type Catalog, withLiveValues, withValue } from './parameters.ts';
 import { resizeCommands } from './resizing.ts';
 import { translateValues } from './sharedSettings.ts';
+
+/** The row in Compare that a ticked run stands for once it has another scenario. */
+function findRow(
+  catalog: Catalog,
+  { comparison }: PlaygroundDocument,
+  { option }: PinnedRun,
+  scenario: Scenario,
+): string | undefined {
+  if (!comparison || option === undefined) return undefined;
+  const present = optionOf(catalog, scenario, comparison.path);
+  return present === readOptionId(option).untuned ? option : present;
+}
 
 /** The pinned runs after the one at position `edited` gets new values. The designs that share them with it follow. */
 export function withOwnValues(
@@ -35,13 +48,14 @@ export function withOwnValues(
       scenario,
       commands: resizeCommands(run, scenario.agents).filter(({ path = '' }) => !(path in set)),
       label: labelAfterChange(catalog, run.label, run.scenario, scenario),
+      option: findRow(catalog, document, run, scenario),
     };
   });
 }
 
 /**
  * The pinned runs after the one at position `edited` gets a scenario with another module. The run then owns whatever
- * had to be adjusted to that module, and no longer stands for its row in Compare.
+ * had to be adjusted to that module.
  */
 export function withOwnScenario(
   catalog: Catalog,
@@ -54,5 +68,6 @@ export function withOwnScenario(
   const changed = { scenario, commands: carryCommands(run, scenario, Infinity) };
   const own = [...new Set([...(run.own ?? []), ...listSettingsToOwn(catalog, changed, current)])];
   const label = labelAfterChange(catalog, run.label, withLiveValues(run.scenario, run.commands), scenario);
-  return current.pinned.with(edited - 1, { ...run, ...changed, own, label, option: undefined });
+  const option = findRow(catalog, document, run, scenario);
+  return current.pinned.with(edited - 1, { ...run, ...changed, own, label, option });
 }

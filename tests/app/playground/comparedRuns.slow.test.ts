@@ -3,6 +3,7 @@ import { describe, expect, it, onTestFinished } from 'vitest';
 import { chooseModule, chooseOwnModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import { closingCommand } from '../../../src/app/playground/playback/schedule/store/items.ts';
+import { runPoint } from '../../../src/app/playground/scaling/runPoint.ts';
 import { toggleRow } from '../../../src/app/playground/store/comparing.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import {
@@ -10,20 +11,23 @@ import {
   removeRun,
   renameRun,
   selectRun,
+  setLinked,
   setRunParameter,
 } from '../../../src/app/playground/store/pinning.ts';
 import { readControl } from '../../../src/app/playground/store/state.ts';
-import { keepRun } from '../../../src/app/playground/store/views.ts';
+import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
+import { keepRun, showAlone, startEditing } from '../../../src/app/playground/store/views.ts';
 import { tryRemedy } from '../../../src/app/playground/why/store/tryRemedy.ts';
 import { withAgentName } from '../../../src/app/session/genericCommands.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import { runWithOption } from '../../../src/document/comparison.ts';
+import { locateOption, runWithOption } from '../../../src/document/comparison.ts';
 import { runsOf } from '../../../src/document/designs.ts';
 import { settingsOf } from '../../../src/document/givenLabels.ts';
 import { lineupOf, runLabels, runNotesOf } from '../../../src/document/lineup.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { headingOf } from '../../../src/document/presentation.ts';
+import { locateSelected } from '../../../src/document/selectedRun.ts';
 import type { Remedy } from '../../../src/findings/why/remedies.ts';
 import type { TrialSetup } from '../../../src/findings/why/trials.ts';
 import { partial } from '../../helpers/partial.ts';
@@ -69,6 +73,71 @@ it('shows a design that Why? suggests, and goes on sizing the team', async () =>
   expect(controller.state.document.view).toMatchObject({ selected: 'Single agent', alone: true });
   await move('agents', 6);
   expect(readAll('agents')).toEqual([6, 1]);
+});
+
+it('keeps a single agent single when a point of its line is clicked', async () => {
+  const { controller, settle, readAll } = await openExample('sequential-task');
+  runPoint(controller, { index: 1, isSwept: true }, { agents: 6 });
+  await settle();
+  expect(readAll('agents')).toEqual([6, 1]);
+});
+
+it('leaves a design its own value when a point of its level line is clicked', async () => {
+  const { controller, settle, readAll } = await openExample('how-far');
+  const path = 'architecture.lockShare';
+  const [, own] = readAll(path);
+  runPoint(controller, { index: 1, isSwept: false }, { [path]: 0.3 });
+  await settle();
+  expect(readAll(path).slice(0, 2)).toEqual([0.3, own]);
+});
+
+describe('a run that is shown alone', () => {
+  it('makes room for what Try changes', async () => {
+    const { controller } = await openExample('gossip');
+    showAlone(controller, 1);
+    await tryAction(controller, { set: { agents: 16 } });
+    expect(controller.state.document.view.alone).toBeUndefined();
+  });
+
+  it('makes room for a design that is edited', async () => {
+    const { controller } = await openExample('gossip');
+    showAlone(controller, 0);
+    startEditing(controller, 1);
+    expect(controller.state.document.view).toMatchObject({ main: 'compare', selected: 'Broadcast' });
+  });
+
+  it('makes room for a ticked row', async () => {
+    const { controller } = await openExample('gossip');
+    showAlone(controller, 1);
+    await toggleRow(controller, { path: 'protocol' }, 'plumtree');
+    expect(controller.state.document.view.alone).toBeUndefined();
+  });
+});
+
+it('selects a run of a document that stores no ids, also after an edit', async () => {
+  const { controller, move } = await openExample('gossip');
+  await controller.open({ ...controller.state.document, example: undefined });
+  selectRun(controller, 1);
+  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+  await move('agents', 16);
+  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+});
+
+it('brings a rival back on the topology that has replaced the first one', async () => {
+  const { controller, readAll } = await openExample('gossip');
+  const first = controller.state.document.scenario.topology.id;
+  await toggleRow(controller, { path: 'topology' }, 'ring');
+  await toggleRow(controller, { path: 'topology' }, first);
+  await toggleRow(controller, { path: 'protocol' }, 'plumtree');
+  expect(readAll('topology.id')).toEqual(['ring', 'ring', 'ring']);
+});
+
+it('leaves a design unlinked after a tick is taken back', async () => {
+  const { controller } = await openExample('gossip');
+  setLinked(controller, 1, false);
+  await toggleRow(controller, { path: 'topology' }, 'ring');
+  await toggleRow(controller, { path: 'topology' }, 'ring');
+  expect(controller.state.document.pinned.map(({ linked }) => linked)).toEqual([false]);
 });
 
 describe('a typed name', () => {
@@ -140,6 +209,16 @@ describe('an edited design', () => {
     controller.moveInHistory('undo');
     await settle();
     expect(readAll(path)).toEqual(before);
+  });
+
+  it('that was ticked stands for the row of the option that it is given', async () => {
+    const { controller } = await openExample('training-stragglers');
+    const path = 'learner.pace';
+    await toggleRow(controller, { path }, 'bounded');
+    const run = controller.state.document.pinned.length;
+    await setRunParameter(controller, { run, path }, 'asynchronous');
+    const locate = (id: string) => locateOption(catalog, controller.state.document, path, id);
+    expect([locate('bounded'), locate('asynchronous')]).toEqual([-1, run]);
   });
 
   it('takes another module by itself, and still follows the shared sliders', async () => {

@@ -36,10 +36,11 @@ export function usePanes(editable: boolean): {
   const fixed = proposed.slice(0, -1);
   // The first pane is always the current run's.
   const options = fixed.length === 0 ? proposed : [...labels.keys()].filter((run) => !fixed.includes(run));
-  const last = options.find((run) => run === choice) ?? proposed[fixed.length];
+  const selected = locateSelected(catalog, document);
+  const last = options.find((run) => run === (choice ?? selected)) ?? proposed[fixed.length];
   const showsAll = choice === ALL && proposed.length < all.length;
   const together = showsAll ? all : [...fixed, last];
-  const alone = document.view.alone ? locateSelected(catalog, document) : 0;
+  const alone = document.view.alone ? selected : 0;
   const panes = useSteadyRuns(alone > 0 ? [alone] : together);
   const hiddenRuns = useSteadyRuns([...labels.keys()].filter((run) => !panes.includes(run)));
   useEffect(() => {

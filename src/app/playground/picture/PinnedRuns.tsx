@@ -5,8 +5,8 @@ import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { useController, useEditedRun, usePlayground, useRunLabels } from '../context.ts';
-import { goBackTo, removeRun, renameRun, selectRun, setLinked } from '../store/pinning.ts';
-import { showAlone } from '../store/views.ts';
+import { goBackTo, removeRun, renameRun, setLinked } from '../store/pinning.ts';
+import { showAlone, startEditing } from '../store/views.ts';
 
 const MAX_NAME_LENGTH = 80;
 
@@ -63,7 +63,7 @@ export function RunMenu({ run }: { run: number }): ReactNode {
             className="menu-item"
             aria-label={`Edit ${label}`}
             title="Show this run’s own settings in the controls"
-            onClick={() => selectRun(controller, run)}
+            onClick={() => startEditing(controller, run)}
           >
             Edit
           </button>

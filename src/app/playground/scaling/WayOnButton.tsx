@@ -19,7 +19,7 @@ export function WayOnButton({ setup, curves }: WayOnProps): ReactNode {
   const chooseMeasure = useChooseMeasure(setup);
   const wayOn = useAllows('document') && findWayOn(setup, curves);
   function take(step: WayOn): void {
-    if ('agents' in step) runPoint(controller, { index: 0 }, { agents: step.agents });
+    if ('agents' in step) runPoint(controller, { index: 0, isSwept: true }, { agents: step.agents });
     else chooseMeasure(step.measure);
   }
   return (
