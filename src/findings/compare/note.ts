@@ -2,6 +2,7 @@
 import { extent } from 'd3';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
+import { withRowsOf } from '../../document/comparison.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { readOptionId } from '../../document/options.ts';
 import { withLiveValues } from '../../document/parameters.ts';
@@ -96,9 +97,10 @@ export function noteEarlierTuning(
   { scaling, choice }: RankingSetup,
 ): string | undefined {
   const { catalog, document } = scaling;
-  const [then, now] = [earlier.scaling.document, document].map((one) =>
-    withLiveValues(one.scenario, one.commands),
-  );
+  const [then, now] = [earlier.scaling.document, document].map((shown) => {
+    const { scenario, commands } = withRowsOf(catalog, shown, choice.path);
+    return withLiveValues(scenario, commands);
+  });
   const differences = scenarioDifferences(catalog, then, now).filter(({ path }) => path !== choice.path);
   if (usualMeasureId(earlier.scaling) !== usualMeasureId(scaling))
     return `Tuned for ${inSentence(earlier.scaling.measure.label)}.`;

@@ -25,6 +25,24 @@ test('a tuned row keeps its value in a tick and after a move, until it is tuned 
   await expect(qsgd.getByRole('checkbox')).toBeChecked();
 });
 
+test('the first row keeps its figure and its tuning when it is unticked', async ({ playground, page }) => {
+  await playground.open('playground?example=training-stragglers&compare=learner.pace');
+  const [first, tuned] = [rowOf(page, 'Synchronous'), rowOf(page, 'Bounded staleness')];
+  await expect(first).toContainText('12 s', PATIENCE);
+  await tuned.getByRole('checkbox').click();
+  await expect(tuned.getByRole('checkbox')).toBeChecked();
+  await first.getByRole('checkbox').click();
+  await expect(first.getByRole('checkbox')).not.toBeChecked();
+  await expect(page.locator('.playground-result[data-stale=false]')).not.toContainText(
+    'Synchronous',
+    PATIENCE,
+  );
+  await expect(listOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+  await expect(first).toContainText('12 s');
+  await expect(listOf(page)).toContainText('Each design is tuned');
+  await expect(listOf(page)).not.toContainText('Tuned with');
+});
+
 test('a row that is ticked before its list is measured gets the list’s measure', async ({
   playground,
   page,
