@@ -31,12 +31,17 @@ export const findKeptStart = ({ pinned }: PlaygroundDocument): PinnedRun | undef
 export const startOf = (document: PlaygroundDocument): Scenario =>
   settingsOf(findKeptStart(document) ?? openingOf(document));
 
-/** The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. */
+/**
+ * The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. Nor
+ * does the reader go on editing the author's selected design, since a challenge marks the current run.
+ */
 export function asGivenStart(document: PlaygroundDocument): PlaygroundDocument {
   const pinned = findKeptStart(document)
     ? document.pinned.map((run) => (run.linked ? run : { ...run, isGiven: true }))
     : document.pinned;
-  return { ...document, pinned, start: { ...withoutActions(document), isGiven: true } };
+  const { selected, ...unselected } = document.view;
+  const view = selected === undefined || unselected.alone ? document.view : unselected;
+  return { ...document, pinned, view, start: { ...withoutActions(document), isGiven: true } };
 }
 
 /** Whether the results before and after a change compare. The page forgets a program once it has been edited. */

@@ -123,6 +123,14 @@ it('selects a run of a document that stores no ids, also after an edit', async (
   expect(locateSelected(catalog, controller.state.document)).toBe(1);
 });
 
+it('gives a lesson’s reader the controls of the current run, whichever design its author edited', async () => {
+  const controller = new PlaygroundController({ hasGivenStart: true });
+  onTestFinished(() => controller.close());
+  const { document } = findExample('how-far');
+  await controller.open({ ...document, view: { ...document.view, selected: document.pinned[0].label } });
+  expect(readControl(controller.state, 'architecture.lockShare')?.run).toBe(0);
+});
+
 it('brings a rival back on the topology that has replaced the first one', async () => {
   const { controller, readAll } = await openExample('gossip');
   const first = controller.state.document.scenario.topology.id;
