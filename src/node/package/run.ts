@@ -101,7 +101,7 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
   const overrides = document.pinned.map((spec) => splitOverrides(spec, document, set));
   const pinned = document.pinned.map((spec, i) => ({
     ...runOne(spec, { ...options, set: overrides[i].shared }),
-    label: spec.label ?? `Pinned run ${i + 1}`,
+    label: spec.name ?? spec.label ?? `Pinned run ${i + 1}`,
   }));
   const keepers = overrides.flatMap(({ kept }, i) =>
     kept.length > 0 ? `"${pinned[i].label}" keeps its own ${kept.join(' and ')}.` : [],
@@ -115,7 +115,7 @@ export function runWithReport(scenario: unknown, options: RunOptions): RunReport
     ...(pinned.length > 0 && { pinned: pinned.map((pin) => ({ label: pin.label, ...pin.outcome })) }),
   };
   // The main run takes every override, so its label may stand for a value that it no longer has.
-  const label = keepers.length > 0 ? undefined : document.label;
+  const label = keepers.length > 0 ? undefined : (document.name ?? document.label);
   return { outcome, runs: [{ ...main, label }, ...pinned], source };
 }
 

@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { parseAssignment } from '../../../src/node/cli/arguments.ts';
 import { runMessages, summarizeRun } from '../../../src/node/cli/text/runSummary.ts';
 import { summarizeStudy } from '../../../src/node/cli/text/summary.ts';
@@ -29,6 +30,13 @@ it('warns when an override contradicts a label', () => {
   expect(runWithReport('gossip', small).outcome.warnings).toBeUndefined();
   const { outcome } = runWithReport('gossip', { set: { agents: 8, 'protocol.id': 'flooding' } });
   expect(outcome.warnings?.join()).toContain('changes the design "Broadcast"');
+});
+
+it('calls the compared runs by the names that the user typed', () => {
+  const { document } = loadSource('playground?example=gossip');
+  const renamed = { ...document, name: 'Mine', pinned: [{ ...document.pinned[0], name: 'Theirs' }] };
+  const { runs } = runWithReport(file('renamed.json', encodeFile(renamed)), small);
+  expect(runs.map(({ label }) => label)).toEqual(['Mine', 'Theirs']);
 });
 
 it('lets each compared run keep what defines it', () => {
