@@ -43,7 +43,7 @@ test('a cell of the map sets every run, and the curve is one choice away', async
   const expected = { scenario: { agents: 13, network: { meanSeconds: 0.15 } } };
   expect([document, ...document.pinned]).toMatchObject([expected, expected, expected]);
   await lab.button('Curve').click();
-  await expect(page.getByRole('figure', { name: /Time without a leader against Servers/ })).toBeVisible();
+  await expect(page.getByRole('img', { name: /Time without a leader against Servers/ })).toBeVisible();
   expect(await findings(page)).toEqual([]);
 });
 

@@ -15,7 +15,7 @@ const MIN_WINDOW_SECONDS = 30;
 const SAVED: SceneStyle = { label: 'Saved work', colour: 'blue' };
 const CHECKPOINT: SceneStyle = { label: 'Checkpoint', colour: 'ink' };
 const UNSAVED: SceneStyle = { label: 'Not saved yet', colour: 'blue', pale: true };
-const LOST: SceneStyle = { label: 'Lost in a crash', colour: 'wrong', glyph: '×' };
+const LOST: SceneStyle = { label: 'Lost in a crash', colour: 'wrong' };
 const DOWN: SceneStyle = { label: 'Down', colour: 'wrong', isMissing: true };
 
 /** An outage, or an unbroken stretch of work on one step. `to` is Infinity while it lasts. */
@@ -84,7 +84,9 @@ function barsOf(
           { lane, from: savedAt(i), to: savedAt(i) + everySeconds, style: SAVED },
           { lane, from: savedAt(i) + everySeconds, to: savedAt(i + 1), style: CHECKPOINT },
         ]).flat();
-  return [...saved, { lane, from: savedAt(count), to, style: remainderStyles[kind] }];
+  // Unlike a style's glyph, a text does not widen a short bar.
+  const text = kind === 'interrupted' ? '×' : undefined;
+  return [...saved, { lane, from: savedAt(count), to, style: remainderStyles[kind], text }];
 }
 
 export function checkpointsScene(history: History, host: Host, rhythm: Rhythm): ScheduleScene {
