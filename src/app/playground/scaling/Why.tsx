@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { inSentence } from '../../../analysis/studies/sweep/format.ts';
+import { asClause } from '../../../analysis/studies/sweep/format.ts';
 import { type Evidence, say } from '../../../content/examples/finding.ts';
 import { remedies } from '../../../content/overview/remedies.ts';
 import { explainCurve, type SimulatedCurve } from '../../../findings/curves/reading.ts';
@@ -23,7 +23,7 @@ export interface WhyProps {
 /** Explains the chosen curve: the cause that its runs support, and what helps. */
 export function Why({ scaling, curves, chosen, evidence, isAsked }: WhyProps): ReactNode {
   const { cause, found } = evidence ? {} : explainCurve(scaling, chosen, curves);
-  const general = cause && (curves.length > 1 ? `For “${chosen.label}”, ${inSentence(cause)}` : cause);
+  const general = cause && (curves.length > 1 ? `For “${chosen.label}”, ${asClause(cause)}` : cause);
   const phrase = evidence?.phrase ?? say`${general || NO_CAUSE}`;
   useSlidePart('explanation', phrase);
   if (!evidence && !cause) return isAsked && <p className="scaling-why">{NO_CAUSE}</p>;
