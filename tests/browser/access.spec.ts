@@ -11,7 +11,7 @@ test('a screen reader hears the user’s actions, and no event during playback',
   await expect(playground.view.getByRole('img', { name: /Leader: 1 agent\./ })).toBeVisible();
   await playground.inspect(2);
   await playground.click('Crash');
-  await expect(region).toContainText('Agent 2 crashed');
+  await expect(region).toContainText('The leader crashed');
   await expect(region).toContainText(/\d ms/);
   await playground.choose('Speed', '4×');
   await playground.click('Reset');
