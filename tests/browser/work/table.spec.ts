@@ -6,6 +6,9 @@ import { expect, PlaygroundDriver, test } from '../playground/fixture.ts';
 import { openFromList, openList } from './fixture.ts';
 import { type Kind, kinds } from './kinds.ts';
 
+const columns = ['reload', 'restart', 'full', 'tabs', 'blocked'] as const;
+type Column = (typeof columns)[number];
+
 /** These run in the page. */
 const refusals = {
   full: (): void => {
@@ -48,24 +51,28 @@ async function openTab(
 
 for (const [position, kind] of kinds.entries())
   test.describe(kind.name, () => {
-    // Every kind meets a reload and an example in each run of the tests. The other columns are the store's alone.
-    const tag = position === 0 ? [] : ['@all'];
+    // An ordinary run takes the table's diagonal, which has every kind and every column.
+    const cell = (column: Column) => ({ tag: columns[position % columns.length] === column ? [] : ['@all'] });
 
-    test('survives a reload, and an example opened on top of it', async ({ playground: app, page }) => {
-      await begin(app, kind);
-      await page.reload();
-      await kind.shows(app, 1);
-      await app.open('playground?example=raft');
-      await app.type('Agents', '7');
-      await page.reload();
-      await openFromList(app, kind.row);
-      await kind.shows(app, 1);
-      await expect((await openList(app)).filter({ hasText: kind.row })).toHaveCount(1);
-    });
+    test(
+      'survives a reload, and an example opened on top of it',
+      cell('reload'),
+      async ({ playground: app, page }) => {
+        await begin(app, kind);
+        await page.reload();
+        await kind.shows(app, 1);
+        await app.open('playground?example=raft');
+        await app.type('Agents', '7');
+        await page.reload();
+        await openFromList(app, kind.row);
+        await kind.shows(app, 1);
+        await expect((await openList(app)).filter({ hasText: kind.row })).toHaveCount(1);
+      },
+    );
 
     test(
       'survives a restart of the browser',
-      { tag },
+      cell('restart'),
       async ({ playwright, launchOptions, address, problems }, info) => {
         const launch = () =>
           playwright.chromium.launchPersistentContext(info.outputPath('profile'), {
@@ -86,7 +93,7 @@ for (const [position, kind] of kinds.entries())
       },
     );
 
-    test('survives two tabs', { tag }, async ({ playground: app, context, address, problems }) => {
+    test('survives two tabs', cell('tabs'), async ({ playground: app, context, address, problems }) => {
       await begin(app, kind);
       const other = await openTab(context, address, problems);
       await other.page.goto(`${address}#examples`);
@@ -106,19 +113,23 @@ for (const [position, kind] of kinds.entries())
       await kind.shows(app, 2);
     });
 
-    for (const [refusal, refuse] of Object.entries(refusals))
-      test(`is offered as a file if storage is ${refusal}`, { tag }, async ({ playground: app, page }) => {
-        await page.addInitScript(refuse);
-        await begin(app, kind);
-        const notice = page.getByRole('alert').filter({ hasText: 'cannot save your work' });
-        await expect(notice).toHaveCount(1);
-        await kind.shows(app, 1);
-        const download = page.waitForEvent('download');
-        await notice.getByRole('button', { name: 'Download' }).click();
-        expect(await readFile(await (await download).path(), 'utf8')).toContain(kind.inFile);
-        const question = page.waitForEvent('dialog');
-        await page.close({ runBeforeUnload: true });
-        expect((await question).type()).toBe('beforeunload');
-        await (await question).accept();
-      });
+    for (const refusal of ['full', 'blocked'] as const)
+      test(
+        `is offered as a file if storage is ${refusal}`,
+        cell(refusal),
+        async ({ playground: app, page }) => {
+          await page.addInitScript(refusals[refusal]);
+          await begin(app, kind);
+          const notice = page.getByRole('alert').filter({ hasText: 'cannot save your work' });
+          await expect(notice).toHaveCount(1);
+          await kind.shows(app, 1);
+          const download = page.waitForEvent('download');
+          await notice.getByRole('button', { name: 'Download' }).click();
+          expect(await readFile(await (await download).path(), 'utf8')).toContain(kind.inFile);
+          const question = page.waitForEvent('dialog');
+          await page.close({ runBeforeUnload: true });
+          expect((await question).type()).toBe('beforeunload');
+          await (await question).accept();
+        },
+      );
   });
