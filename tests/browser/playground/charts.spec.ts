@@ -61,7 +61,7 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
 test('Try crashes the leader and pauses at the next election', async ({ playground, page }) => {
   await playground.openExample('raft');
   await playground.click(/^Try:/);
-  await expect(page.getByRole('group', { name: 'Playback' })).toContainText(/\d crashed/);
+  await expect(page.getByRole('group', { name: 'Playback' })).toContainText('The leader crashed');
   await playground.button('Play').click();
   const status = page.getByRole('status', { name: 'Run status' });
   await expect(status).toContainText(/Paused: .* is elected leader for term [2-9]/, { timeout: 30_000 });
