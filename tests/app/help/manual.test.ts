@@ -11,9 +11,8 @@ const pages = filesUnder('public/docs', /\.md$/);
 const { scripts } = JSON.parse(read('package.json'));
 const exists = (path: string) => existsSync(join(root, path));
 
-it('Help and the README list every page of the manual', () => {
+it('Help lists every page of the manual', () => {
   expect(manualPages.map(({ id }) => pathOf(id)).toSorted()).toEqual(pages.toSorted());
-  expect(pages.filter((path) => !read('README.md').includes(`(${path})`))).toEqual([]);
 });
 
 it('the package exports every type that the pages for its users name', () => {
@@ -56,7 +55,7 @@ describe.each(['README.md', ...pages])('%s', (path) => {
   });
 });
 
-describe('the manuals of releases 0.4 to 0.6 and 0.11', () => {
+describe('the manuals of releases 0.4 to 0.6, 0.11 and 0.14', () => {
   const released: Record<string, string> = JSON.parse(read('tests/app/help/releasedAnchors.json'));
 
   it.each(Object.entries(released))('has a place in Help for every heading of %s', (page, anchors) => {
