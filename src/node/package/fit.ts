@@ -135,17 +135,11 @@ function selectFromText(
   const names = all.map(({ name }) => name);
   const chosen = isGrouped && design !== undefined ? requireOne('design', design, names) : undefined;
   const groups = chosen === undefined ? all : all.filter(({ name }) => name === chosen);
-  const areGroupsGuessed = group === undefined;
-  if (groups.length > MAX_GROUPS && areGroupsGuessed) {
-    const pooled = selectFromText(text, { x, y, kind, group: 'none' });
-    const note = `The ${groups.length} groups by ${reading.group?.join(' and ')} were pooled. Choose one with --design.`;
-    return { ...pooled, warnings: [note, ...pooled.warnings] };
-  }
   if (groups.length > MAX_GROUPS)
     throw new RangeError(
-      `${groups.length} groups by ${reading.group?.join(', ')}; expected at most ${MAX_GROUPS} (choose one with --design, or other columns with --group)`,
+      `${groups.length} groups by ${reading.group?.join(', ')}; expected at most ${MAX_GROUPS} (choose one with --design, or other columns with --group; if they are repeats, pass --group none)`,
     );
-  if (groups.length > 1 && areGroupsGuessed)
+  if (groups.length > 1 && group === undefined)
     warnings.push(
       `The rows form ${groups.length} groups by ${reading.group?.join(' and ')}, which were fitted separately. Choose one with --design, or pool them with --group none.`,
     );
@@ -242,12 +236,6 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
   const kind = options.kind ?? selected.kind ?? guessKind(y.split('.').at(-1) ?? y);
   warnings.push(...describeLeftOut(selected, options));
   const { fits, failures } = fitGroups(groups, y, { ...options, kind });
-  const hasGuessedGroups = groups.length > 1 && options.group === undefined && typeof source === 'string';
-  if (fits.length === 0 && hasGuessedGroups) {
-    const pooled = fit(source, { ...options, group: 'none' });
-    const note = `No group such as ${groups[0].name} could be fitted alone, so all rows were pooled.`;
-    return { ...pooled, warnings: [note, ...pooled.warnings] };
-  }
   // Cells that were left out are often why too few sizes remain.
   if (fits.length === 0) throw new RangeError([failures[0], ...warnings].join('\n'));
   warnings.push(...failures.map((failure) => `Not fitted: ${failure}.`));

@@ -104,6 +104,13 @@ it('fits each group, and says which it could not fit', () => {
   expect(fit(path, { group: 'none' }).points).toBe(9);
 });
 
+it('refuses more groups than it fits, instead of pooling them as repeats', () => {
+  const rows = Array.from({ length: 101 }, (_, k) => [1, 2, 4].map((n) => `lock${k},${n},${n + k}`));
+  const path = file('many.csv', ['lock,threads,throughput', ...rows.flat()].join('\n'));
+  expect(() => fit(path)).toThrow(/101 groups by lock.*--group none/);
+  expect(fit(path, { design: 'lock7' }).points).toBe(3);
+});
+
 it('names the cells that were left out when too few sizes remain', () => {
   const path = file('gaps.csv', 'n,seconds\n1,9\n2,5\n4,timeout\n');
   expect(() => fit(path)).toThrow(/2 different sizes[^]*Line 4, seconds: "timeout"/);
