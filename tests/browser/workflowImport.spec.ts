@@ -16,6 +16,15 @@ const paste = (page: Page, text: string): Promise<void> =>
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   }, text);
 
+test('a workflow that misses the recorded times is not simulated', async ({ lab, page }) => {
+  const narrow = repeat(20, [[{ node: 'work', copies: 2 }], ['list']]);
+  const wide = repeat(20, [[{ node: 'work', copies: 4 }], [{ node: 'sort', seconds: 9 }]]);
+  await lab.open();
+  await dropFile(page, 'runs.jsonl', graphRunsText([...narrow, ...wide]));
+  await expect(page.getByRole('dialog')).toContainText('its simulation is unreliable');
+  await expect(lab.button('Open in Playground')).toBeDisabled();
+});
+
 test('LangGraph runs open beside their simulation, and one width gets a question', async ({ lab, page }) => {
   await lab.open();
   await dropFile(page, 'runs.jsonl', runsAt(2, 4));

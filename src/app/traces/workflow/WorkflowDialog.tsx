@@ -90,7 +90,7 @@ function LawTable({ workflow }: Pick<LearnedWorkflow, 'workflow'>): ReactNode {
 export function WorkflowDialog(): ReactNode {
   const shown = useStore(workflowStore);
   if (!shown) return null;
-  const { workflow, server, recorded, widths, needsWork, work } = shown.learned;
+  const { workflow, server, recorded, widths, needsWork, work, missesTime, missesTokens } = shown.learned;
   return (
     <Dialog title={TITLE} className="traces-dialog workflow-dialog" onClose={closeWorkflow}>
       <p>
@@ -106,7 +106,7 @@ export function WorkflowDialog(): ReactNode {
       <p className="muted">
         {LIMITS_OF_PREDICTION} The link holds the nodes’ names and numbers, and no other text.
       </p>
-      {needsWork && !work ? (
+      {missesTime || missesTokens || (needsWork && !work) ? (
         <button type="button" className="button primary" disabled>
           Open in Playground
         </button>
