@@ -257,6 +257,7 @@ export interface Trace {
   outcome: string | null;
   /** The run as a whole ended in an error. */
   failed: boolean;
+  inputIsLowerBound: boolean;
   outputIsLowerBound: boolean;
 }
 

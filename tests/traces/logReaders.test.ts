@@ -82,7 +82,10 @@ describe('Claude Code', () => {
 
   it('reports missing subagent logs and unfinished streams', () => {
     expect(read(main).warnings).toContain('logs are missing');
-    expect(read(lines(...launch.slice(0, 3))).totals.outputIsLowerBound).toBe(true);
+    expect(read(lines(...launch.slice(0, 3))).totals).toMatchObject({
+      inputIsLowerBound: false,
+      outputIsLowerBound: true,
+    });
   });
 });
 

@@ -99,7 +99,7 @@ describe('counting', () => {
     });
     expect(readSpans(streamed, span('2', 1, 2, call()))).toMatchObject({
       warnings: expect.stringContaining('missing from the totals: 1'),
-      totals: { outputIsLowerBound: true },
+      totals: { inputIsLowerBound: true, outputIsLowerBound: true },
       overall: { tokens: null },
     });
   });

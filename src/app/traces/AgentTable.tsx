@@ -32,7 +32,7 @@ export function AgentTable({
   onSelect(agent: number): void;
 }): ReactNode {
   const pricing = toPricing(useStore(priceStore));
-  const { agents, participants, outputIsLowerBound } = replay;
+  const { agents, participants, inputIsLowerBound, outputIsLowerBound } = replay;
   const columns: Column<AgentSummary>[] = [
     {
       label: 'Agent',
@@ -50,7 +50,11 @@ export function AgentTable({
     },
     numeric('Model calls', (agent) => agent.llmCalls),
     numeric('Tool calls', (agent) => agent.toolCalls),
-    numeric('Input tokens', (agent) => agent.inputTokens),
+    numeric(
+      'Input tokens',
+      (agent) => agent.inputTokens,
+      (tokens) => atLeast(formatInteger(tokens), inputIsLowerBound),
+    ),
     numeric(
       'Output tokens',
       (agent) => agent.outputTokens,

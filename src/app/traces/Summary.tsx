@@ -24,10 +24,16 @@ interface Total {
   amount?(replay: Replay, prices: Prices): number | null;
 }
 
-const countRow = (label: string, key: 'agents' | 'llmCalls' | 'toolCalls' | 'inputTokens'): Total => ({
+const countRow = (label: string, key: 'agents' | 'llmCalls' | 'toolCalls'): Total => ({
   label,
   text: ({ totals }) => formatInteger(totals[key]),
   amount: ({ totals }) => totals[key],
+});
+
+const tokenRow = (label: string, side: 'input' | 'output'): Total => ({
+  label,
+  text: (replay) => atLeast(formatInteger(replay.totals[`${side}Tokens`]), replay[`${side}IsLowerBound`]),
+  amount: (replay) => (replay[`${side}IsLowerBound`] ? null : replay.totals[`${side}Tokens`]),
 });
 
 const OUTCOME: Total = { label: 'Outcome', text: ({ totals }) => totals.outcome ?? UNKNOWN };
@@ -47,12 +53,8 @@ const TOTALS: Total[] = [
   countRow('Agents', 'agents'),
   countRow('Model calls', 'llmCalls'),
   { ...countRow('Tool calls', 'toolCalls'), amount: ({ totals }) => totals.toolCalls || null },
-  countRow('Input tokens', 'inputTokens'),
-  {
-    label: 'Output tokens',
-    text: ({ totals, outputIsLowerBound }) => atLeast(formatInteger(totals.outputTokens), outputIsLowerBound),
-    amount: ({ totals, outputIsLowerBound }) => (outputIsLowerBound ? null : totals.outputTokens),
-  },
+  tokenRow('Input tokens', 'input'),
+  tokenRow('Output tokens', 'output'),
   { label: 'Cache share', text: ({ totals }) => formatKnownShare(totals.cacheShare) },
   COST,
 ];

@@ -21,7 +21,11 @@ export interface TraceSummary
   agents: Priced<AgentSummary>[];
   /** The attributes or rules by which agents were identified. */
   agentSources: string[];
-  totals: Priced<Counts> & { durationSeconds: number | null; outputIsLowerBound: boolean };
+  totals: Priced<Counts> & {
+    durationSeconds: number | null;
+    inputIsLowerBound: boolean;
+    outputIsLowerBound: boolean;
+  };
   /** The prices that were given for all models. */
   price: Record<keyof Price, number | null>;
   priceTable: typeof PRICE_TABLE;
@@ -73,6 +77,7 @@ export function summarizeTraces(
     totals: {
       ...withCost(countSpans(traces.flatMap(({ spans }) => spans))),
       durationSeconds: durationOf(traces),
+      inputIsLowerBound: traces.some((trace) => trace.inputIsLowerBound),
       outputIsLowerBound: traces.some((trace) => trace.outputIsLowerBound),
     },
     price: { input: null, output: null, cacheRead: null, cacheWrite: null, ...prices },

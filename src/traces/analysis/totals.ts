@@ -71,7 +71,18 @@ export function durationOf(traces: readonly Trace[]): number | null {
 /** One line of a list of traces. */
 export interface TraceRow
   extends Counts,
-    Pick<Trace, 'id' | 'name' | 'format' | 'file' | 'startedAt' | 'outcome' | 'failed' | 'agentSources'> {
+    Pick<
+      Trace,
+      | 'id'
+      | 'name'
+      | 'format'
+      | 'file'
+      | 'startedAt'
+      | 'outcome'
+      | 'failed'
+      | 'agentSources'
+      | 'outputIsLowerBound'
+    > {
   agents: number;
   spans: number;
   durationSeconds: number | null;
@@ -86,6 +97,7 @@ export const traceRow = (trace: Trace): TraceRow => ({
   file: trace.file,
   failed: trace.failed,
   agentSources: trace.agentSources,
+  outputIsLowerBound: trace.outputIsLowerBound,
   agents: trace.participants.filter(({ human }) => !human).length,
   spans: trace.spans.length,
   durationSeconds: durationOf([trace]),

@@ -62,6 +62,8 @@ export function buildTrace(
     'Model calls whose token usage is not recorded and is missing from the totals',
     uncounted.length,
   );
+  // A call that failed is not billed, and without any usage there is no total to fall short.
+  const missing = spans.some(({ usage }) => usage) ? uncounted.filter(({ error }) => !error) : [];
   addUnlistedToOutput(spans, warnings);
   resolveCosts(spans, record.cost);
   if (origin !== null && !record.untimed) for (const span of spans) span.calledAt = origin + span.start;
@@ -89,9 +91,7 @@ export function buildTrace(
     hasLinks,
     outcome: record.outcome ? asLabel(record.outcome) : null,
     failed: record.failed ?? endsInError(spans),
-    // A call that failed is not billed.
-    outputIsLowerBound:
-      Boolean(record.outputIsLowerBound) ||
-      (spans.some(({ usage }) => usage) && uncounted.some(({ error }) => !error)),
+    inputIsLowerBound: missing.some(({ usage }) => !usage || usage.input === null),
+    outputIsLowerBound: Boolean(record.outputIsLowerBound) || missing.length > 0,
   };
 }

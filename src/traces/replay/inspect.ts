@@ -45,7 +45,7 @@ const formatMoment = ({ startedAt }: Trace, time: number): string =>
 function tokenRows(trace: Trace, spans: readonly Span[]): Record<string, string> {
   const { inputTokens, outputTokens, cacheShare } = countSpans(spans);
   return {
-    'Input tokens': formatInteger(inputTokens),
+    'Input tokens': atLeast(formatInteger(inputTokens), trace.inputIsLowerBound),
     'Output tokens': atLeast(formatInteger(outputTokens), trace.outputIsLowerBound),
     'Cache share': formatKnownShare(cacheShare),
   };

@@ -21,6 +21,7 @@ const MAX_POINTS = 500;
 /** Everything that the page draws. Prompts and results stay with the trace until they are inspected. */
 export interface Replay extends TimelineBars {
   totals: TraceRow;
+  inputIsLowerBound: boolean;
   outputIsLowerBound: boolean;
   /** Whether its calls have the durations that a what-if needs. */
   canReplay: boolean;
@@ -94,6 +95,7 @@ export function createReplay(trace: Trace, activeTime?: number): Replay {
   return {
     ...timeline,
     totals: traceRow(trace),
+    inputIsLowerBound: trace.inputIsLowerBound,
     outputIsLowerBound: trace.outputIsLowerBound,
     canReplay: canReplay(trace),
     participants: trace.participants,

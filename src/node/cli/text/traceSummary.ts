@@ -24,7 +24,8 @@ function formatTable(header: string[], rows: string[][], footer: string[][] = []
 
 function agentTable({ agents, totals }: TraceSummary): string {
   const counts = (row: TraceSummary['agents'][number] | TraceSummary['totals']): string[] => [
-    ...[row.llmCalls, row.toolCalls, row.inputTokens].map(formatInteger),
+    ...[row.llmCalls, row.toolCalls].map(formatInteger),
+    atLeast(formatInteger(row.inputTokens), totals.inputIsLowerBound),
     atLeast(formatInteger(row.outputTokens), totals.outputIsLowerBound),
     formatKnownShare(row.cacheShare),
     formatKnownCost(row.cost, totals.outputIsLowerBound),
@@ -52,15 +53,11 @@ function traceDetails({ traces }: TraceSummary): string {
     ['Trace', 'Agents', 'Model calls', 'Tool calls', 'Tokens', 'Errors', 'Duration', 'Cost', 'Outcome'],
     listed.map((trace) => [
       abbreviate(trace.label),
-      ...[
-        trace.agents,
-        trace.llmCalls,
-        trace.toolCalls,
-        addKnown(trace.inputTokens, trace.outputTokens),
-        trace.errors,
-      ].map(formatInteger),
+      ...[trace.agents, trace.llmCalls, trace.toolCalls].map(formatInteger),
+      atLeast(formatInteger(addKnown(trace.inputTokens, trace.outputTokens)), trace.outputIsLowerBound),
+      formatInteger(trace.errors),
       formatDuration(trace.durationSeconds),
-      formatKnownCost(trace.cost),
+      formatKnownCost(trace.cost, trace.outputIsLowerBound),
       trace.outcome ?? String(trace.score ?? ''),
     ]),
   );
