@@ -27,6 +27,7 @@ const RUNS_PER_RESAMPLE = 500;
 /** Large workflows get fewer runs, so that a prediction stays within seconds. */
 const FULL_RUNS_UP_TO_CALLS = 100;
 const MIN_RUN_SHARE = 0.05;
+const NO_TIME: Bounded = { value: NaN, low: NaN, high: NaN };
 
 /**
  * Each figure has a 95% interval, which covers the sampling of the recorded runs but not a wrong law. With
@@ -34,9 +35,9 @@ const MIN_RUN_SHARE = 0.05;
  * On a shared server it also reaches to the result of a slowdown that grows with the square root of the calls.
  */
 export interface WorkflowPrediction {
-  /** Null if the workflow cannot express what sets the time. A warning then says why. */
-  medianSeconds: Bounded | null;
-  p95Seconds: Bounded | null;
+  /** The times are NaN if the workflow cannot express what sets them. A warning then says why. */
+  medianSeconds: Bounded;
+  p95Seconds: Bounded;
   /** Null if the traces record no tokens, or the workflow does not reproduce them. */
   meanTokens: Bounded | null;
   /** Null without `meanTokens`, or if a model has no price. */
@@ -108,8 +109,8 @@ export function predictWorkflow(
   };
   const hasTokens = learned.hasTokens && !learned.missesTokens;
   return {
-    medianSeconds: learned.missesTime ? null : estimate('medianSeconds'),
-    p95Seconds: learned.missesTime ? null : estimate('p95Seconds'),
+    medianSeconds: learned.missesTime ? NO_TIME : estimate('medianSeconds'),
+    p95Seconds: learned.missesTime ? NO_TIME : estimate('p95Seconds'),
     meanTokens: hasTokens ? estimate('meanTokens') : null,
     meanDollars: hasTokens && prices.isComplete ? estimate('meanDollars') : null,
     failedShare: estimate('failedShare'),

@@ -142,7 +142,7 @@ describe('documented results', { timeout: BUILD_TIMEOUT_MS }, () => {
       '--predict width=8,requestsPerMinute=6000,requestBurst=50',
     );
     expect(many.workflow.server.measuredCalls).toBe(4);
-    expectNear(many.prediction.medianSeconds!.value, 7.5, 0.1);
+    expectNear(many.prediction.medianSeconds.value, 7.5, 0.1);
   });
 
   const server = {

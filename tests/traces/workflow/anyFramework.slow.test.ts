@@ -120,7 +120,7 @@ describe('copies in turn', () => {
   it('stay in turn unless another concurrency is set', () => {
     const runs = recordProgram((width) => around(within('loop', series(width))));
     const { prediction, p95Reason, scenario, warnings } = learnWorkflow(runs, { width: 8 });
-    expect(prediction.medianSeconds!.value).toBe(18);
+    expect(prediction.medianSeconds.value).toBe(18);
     expect(p95Reason).toMatch(/work takes 16(\.0)? s instead of 8/);
     expect(scenario.environment).toMatchObject({ concurrency: 1 });
     expect(warnings.join()).toContain('Copies of work ran one at a time');
@@ -221,11 +221,11 @@ describe('where the method fails', () => {
   it('predicts no time for a nested fan-out under a limit', () => {
     const team = within('team', fanOut(3), agent('team'));
     const runs = recordProgram((width) => around(together(...copies(width, () => team))));
-    expect(learnWorkflow(runs, { width: 8 }).prediction.medianSeconds?.value).toBe(4);
+    expect(learnWorkflow(runs, { width: 8 }).prediction.medianSeconds.value).toBe(4);
     const { prediction, warnings } = learnWorkflow(runs, { width: 8, concurrency: 4 });
     expect(prediction).toMatchObject({
-      medianSeconds: null,
-      p95Seconds: null,
+      medianSeconds: { value: NaN, low: NaN, high: NaN },
+      p95Seconds: { value: NaN },
       meanTokens: { value: 26 * TOKENS },
     });
     expect(warnings.join()).toContain('nested fan-out');

@@ -109,14 +109,14 @@ describe('the width', () => {
     const tokens = 12 * (200 + 50) + 620 + 10;
     expect(prediction.meanTokens?.value).toBe(tokens);
     expect(prediction.meanDollars?.value).toBe(tokens / 1e6);
-    expect(prediction.medianSeconds!.value).toBe(3 + 1);
+    expect(prediction.medianSeconds.value).toBe(3 + 1);
     expect(scenario).toMatchObject({ agents: 12, environment: { concurrency: 5 } });
   });
 
   it('is stated by a graph whose copies ran in turn, even if there is only one', () => {
     const runs = graphRuns(repeat(5, [['plan'], [{ node: 'work', copies: 3, isInTurn: true }]]));
     const predict = (concurrency?: number) =>
-      learnWorkflow(runs, { width: 8, work: 'each', concurrency }).prediction.medianSeconds!.value;
+      learnWorkflow(runs, { width: 8, work: 'each', concurrency }).prediction.medianSeconds.value;
     expect([predict(), predict(4)]).toEqual([1 + 8, 1 + 2]);
   });
 

@@ -29,7 +29,7 @@ it('learns the law of a shared server, predicts with it and saves it', () => {
   const { server, prediction, warnings, scenario } = learnWorkflow(record(shared), { width: 16 });
   expect(server).toMatchObject({ prefillMs: 1, stepMs: 10, slowdownMs: 2, measuredCalls: 4 });
   expect(scenario.environment).toMatchObject({ server: 'custom', ...server });
-  expect(Math.abs(prediction.medianSeconds!.value / (0.45 + shared(190, 100, 16)) - 1)).toBeLessThan(0.1);
+  expect(Math.abs(prediction.medianSeconds.value / (0.45 + shared(190, 100, 16)) - 1)).toBeLessThan(0.1);
   expect(warnings).toEqual([expect.stringMatching(/slow each other.*KV cache/)]);
 });
 

@@ -12,7 +12,7 @@ import { formatColumns } from './columns.ts';
 
 function predictionTable({ prediction, settings, widths, server }: WorkflowReport): string {
   const row = (label: string, figure: Bounded | null, format: (value: number) => string): string[] =>
-    figure
+    figure && !Number.isNaN(figure.value)
       ? [label, format(figure.value), `${format(figure.low)} to ${format(figure.high)}`]
       : [label, UNKNOWN, ''];
   const stated = Object.entries(settings)
