@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { type Lesson, notesLabel, toStudentCopy } from '../../teaching/lessons/lesson.ts';
+import { type Lesson, notesLabel, stepIdOf, toStudentCopy } from '../../teaching/lessons/lesson.ts';
 import { editorLink, lessonLink, packLesson, toStudentId } from '../../teaching/lessons/links.ts';
 import { draftForEditing } from './store/drafts.ts';
 import { handOut } from './store/handedOut.ts';
@@ -25,9 +25,9 @@ interface LessonActionsProps {
 function qrTarget({ id, lesson, step }: LessonActionsProps): QrTarget {
   const url = `${siteUrl()}#${lessonLink(toStudentId(id, lesson), step)}`;
   if (url.length <= MAX_QR_LENGTH || step === undefined) return { url };
-  const excerpt = packLesson(
-    toStudentCopy({ id: lesson.id, title: lesson.title, steps: [lesson.steps[step - 1]] }),
-  );
+  // The step keeps its id, or else its work would be stored as that of the lesson's first step.
+  const only = { ...lesson.steps[step - 1], id: stepIdOf(lesson.steps[step - 1], step - 1) };
+  const excerpt = packLesson(toStudentCopy({ id: lesson.id, title: lesson.title, steps: [only] }));
   const excerptUrl = `${siteUrl()}#${lessonLink(excerpt)}`;
   if (excerptUrl.length > MAX_QR_LENGTH) return { url };
   return {

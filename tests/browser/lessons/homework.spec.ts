@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
+import { encodeLessonFile, lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
 import { expect, type LessonDriver, test } from './fixture.ts';
@@ -24,6 +26,8 @@ test('what a student does in Present is handed in, and the next presentation sta
   await app.press(RIGHT);
   await app.picker('Lesson step').selectOption({ index: 4 });
   await app.press('Hint');
+  await app.press('Next');
+  await expect(app.picker('Lesson step')).toHaveValue('5');
   await app.picker('Lesson step').selectOption('Summary');
   await expect(page.getByText('You predicted 1 of 1 correctly.')).toBeVisible();
   await app.stopPresenting();
@@ -78,6 +82,35 @@ test('two students share a browser, and are graded after a typo is mended', asyn
   expect(gradebook).toMatch(
     /\nStudent 1,1,0,0,A,1,.*,\nStudent 2,0,0,0,B,0,.*,second start on this computer\n/,
   );
+});
+
+test('an answer in a question step is graded, and own and begun lessons stand first', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open('lessons');
+  await app.press('New lesson');
+  const prediction = { prompt: 'Which?', options: ['Sooner', 'Later'], answer: 1 };
+  const lesson = { id: 'class', title: 'Class', steps: [{ title: 'Guess', question: 'gossip', prediction }] };
+  await lab.open(lessonLink(packLesson(toStudentCopy(lesson))));
+  await app.press('Later');
+  await expect(app.picture).toBeVisible();
+  const result = readFileSync(await handIn(app, 'Student 1'));
+  await lab.open('lessons/trust/2');
+  await expect(app.picker('Lesson step')).toHaveValue('1');
+  await lab.open('lessons');
+  const cards = page.locator('.lesson-card');
+  for (const [at, text] of ['Your draft', 'Begun in this browser', 'Continue at step 2'].entries())
+    await expect(cards.nth(at)).toContainText(text);
+
+  await lab.open('lessons/results');
+  await expect(app.button('Add files')).toBeVisible();
+  const files = [result, Buffer.from(encodeLessonFile(lesson))];
+  await page
+    .locator('input[type=file]')
+    .setInputFiles(files.map((buffer, at) => ({ name: `${at}.json`, mimeType: '', buffer })));
+  await expect(page.getByRole('row').filter({ hasText: 'Student 1' })).toContainText('1 of 1');
 });
 
 test('in an embedded lesson, Next warns before it forfeits a mark', async ({ app, page, address }) => {
