@@ -8,11 +8,13 @@ stubBrowser();
 const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
 const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
 const { findItem } = await import('../../../src/app/common/store/work/items.ts');
+const { buildRoster } = await import('../../../src/app/lessons/results/store/roster.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
 const versions = await import('../../../src/app/lessons/store/handedOut.ts');
 const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/store/identity.ts');
 const { inheritProgress } = await import('../../../src/app/lessons/store/inheritProgress.ts');
 const { formerProgressKey } = await import('../../../src/app/lessons/store/progress.ts');
+const { encodeResultFile, readResult } = await import('../../../src/app/lessons/store/resultFile.ts');
 const { beginSitting } = await import('../../../src/app/lessons/store/sitting.ts');
 const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
 const { workOf } = await import('../../../src/app/lessons/store/work.ts');
@@ -116,6 +118,24 @@ describe('what release 0.14 stored', () => {
       item: { body: '{"ste' },
     });
   });
+});
+
+it('a look at the answers as someone else leaves a remark after going back', () => {
+  const { answer } = beginSitting({ id: 'look', progressKey: 'look', lesson }, false);
+  answer(0, 0);
+  const own = learners.currentLearner('look');
+  learners.switchLearner('look');
+  answer(1, 0);
+  learners.switchLearner('look', own);
+  answer(1, 1);
+  const text = encodeResultFile(
+    'A',
+    identifyLesson(lesson),
+    workOf(lesson, learners.currentProgress('look')),
+  );
+  expect(
+    buildRoster([{ fileName: '', result: readResult(JSON.parse(text)) }], [lesson]).students,
+  ).toMatchObject([{ remarks: ['another start on this computer was not handed in'] }]);
 });
 
 it('deleting progress does not reset the number of starts', () => {

@@ -235,5 +235,9 @@ it.each(range(1, 31))('the gradebook equals what each student did, with seed %i'
   const files: File[] = [];
   for (const student of students) files.push(await student.handIn(chance, lecturer));
   sitAt(lecturer.computer);
-  expect(await grade(files)).toEqual(students.map((student) => student.expectedRow(lecturer)));
+  const expected = students.map((student) => student.expectedRow(lecturer));
+  expect(await grade(files)).toEqual(expected);
+  sitAt({});
+  const lessonFiles = lecturer.handedOut.map((version) => new File([encodeLessonFile(version)], 'lesson'));
+  expect(await grade([...files, ...lessonFiles.toReversed()])).toEqual(expected);
 });

@@ -1,3 +1,4 @@
+import { range } from 'd3';
 import { strToU8, zipSync } from 'fflate';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import {
@@ -132,11 +133,6 @@ describe('a student’s work', () => {
     expect(JSON.parse(encodeResultFile('A', identity, earlier)).models).toBe(2);
     expect(resultOf('A', checked(true)).models).toBe(MODEL_REVISION);
   });
-
-  it('holds a solution of any size', () => {
-    const large = { set: { topology: { id: 'graph', edges: '0 1\n'.repeat(18_000) } }, actions: [] };
-    expect(resultOf('A', checked(true, large)).steps[1].solution).toEqual(large);
-  });
 });
 
 describe('a challenge', () => {
@@ -168,6 +164,26 @@ describe('verifying', () => {
     expect(await verify(solution)).toEqual({ outcome: 'verified' });
     expect(await verify({ set: {}, actions: [] })).toEqual({ outcome: 'failed' });
     expect(await verify(solution, MODEL_REVISION, { ...task, controls: [] })).toEqual({ outcome: 'failed' });
+  });
+
+  it('runs a solution that holds a graph of 72 kB', async () => {
+    const step = {
+      ...task,
+      controls: ['topology'],
+      challenge: { ...task.challenge, goals: [task.challenge.goals[0]] },
+    };
+    async function outcomeWith(edges: readonly string[]): Promise<string> {
+      const graph = edges.join('').repeat(84);
+      expect(graph.length).toBeGreaterThan(72_000);
+      const set = { topology: { id: 'given', graph } };
+      const { work } = studentOf(resultOf('A', checked(true, { set, actions: [] }))).marks[1];
+      return (await verify(work.solution, MODEL_REVISION, step)).outcome;
+    }
+    const ring = range(6).map((at) => `${'node'.repeat(20)}${at} ${'node'.repeat(20)}${(at + 1) % 6}\n`);
+    expect([await outcomeWith(ring), await outcomeWith([...ring, 'cut off\n'])]).toEqual([
+      'verified',
+      'failed',
+    ]);
   });
 
   it('credits a solution from earlier models if it passes, and never fails it', async () => {
@@ -292,6 +308,36 @@ describe('a class’s files', () => {
     });
   });
 
+  describe('of a lesson with ids', () => {
+    const versionWith = (revision: number, change: object): Lesson => ({
+      ...lesson,
+      id: 'own',
+      revision,
+      steps: [
+        { ...guess, prediction: { ...guess.prediction, id: 'q', options: ['a', 'b', 'c'], ...change } },
+        task,
+      ],
+    });
+
+    it.each([
+      { options: ['b', 'a', 'c'], answer: 0, mark: { answer: 0, isCorrect: true } },
+      { options: ['b', 'a', 'c'], answer: 1, mark: { answer: 0, isCorrect: false } },
+      { options: ['a', 'B', 'c'], answer: 1, mark: { answer: 1, isCorrect: true } },
+      { options: ['a', 'c'], answer: 1, mark: undefined },
+    ])('follow the chosen option to $options, where $answer is correct', ({ mark, ...change }) => {
+      const { marks } = studentOf(resultOn(versionWith(1, {})), [versionWith(2, change)]);
+      expect(marks[0].prediction).toEqual(mark && { ...mark, isReplaced: false });
+    });
+
+    it('are reported if the lecturer’s copy is from before a correction', () => {
+      const [before, after] = [versionWith(1, { answer: 0 }), versionWith(2, { answer: 1 })];
+      const problemsOf = (own: Lesson, lecturers: Lesson) =>
+        buildRoster([{ fileName: 'a.json', result: resultOn(own) }], [lecturers]).problems;
+      expect(problemsOf(after, before)).toMatchObject([{ text: expect.stringContaining('a later version') }]);
+      expect(problemsOf(before, after)).toEqual([]);
+    });
+  });
+
   it('share a verdict only for the same solution on the same models', () => {
     const solved = resultOf('A', checked(true));
     const others = [
@@ -318,7 +364,7 @@ describe('a class’s files', () => {
       A: ['another file has this name', 'the same start as D'],
       a: ['another file has this name'],
       B: ['second start on this computer'],
-      C: ['3rd start on this computer', 'an earlier start there was not handed in'],
+      C: ['3rd start on this computer', 'another start on this computer was not handed in'],
       D: ['the same start as A'],
     });
   });

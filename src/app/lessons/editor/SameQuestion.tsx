@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import type { Prediction } from '../../../teaching/lessons/lesson.ts';
-import { haveOptionsMoved } from '../store/handedOut.ts';
+import { haveOptionsMoved } from '../store/identity.ts';
 
 interface SameQuestionProps {
   /** The question as it was handed out. */
@@ -11,7 +11,7 @@ interface SameQuestionProps {
 
 /** Asks the author whether students' answers still apply to a question whose words have changed. */
 export function SameQuestion({ earlier, present, onSettle }: SameQuestionProps): ReactNode {
-  const canBeSame = !haveOptionsMoved(earlier, present);
+  const canBeSame = !haveOptionsMoved(earlier.options, present.options);
   return (
     <div className="share-field share-warning" role="group" aria-label="Same question?">
       <p>

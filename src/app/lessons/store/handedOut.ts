@@ -3,10 +3,12 @@ import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
 import { type Draft, findDraft, listDrafts, saveDraft, writeDraft } from './drafts.ts';
-import { hashWording, identifyLesson } from './identity.ts';
+import { hashWording, haveOptionsMoved, identifyLesson } from './identity.ts';
 
-const gradedContentOf = (lesson: Lesson): string =>
-  JSON.stringify([identifyLesson(lesson), lesson.steps.map(({ id, prediction }) => [id, prediction?.id])]);
+function gradedContentOf(lesson: Lesson): string {
+  const { title, tasks, runs } = identifyLesson(lesson);
+  return JSON.stringify([title, tasks, runs, lesson.steps.map(({ id, prediction }) => [id, prediction?.id])]);
+}
 
 /** Keeps a version that leaves this browser with its drafts, so that it can be graded whatever is edited later. */
 export function handOut(lesson: Lesson): void {
@@ -22,11 +24,6 @@ export function handOut(lesson: Lesson): void {
   }
 }
 
-/** Whether an answer, which is stored as a position, would now mean another option. */
-export const haveOptionsMoved = ({ options: before }: Prediction, { options }: Prediction): boolean =>
-  before.length !== options.length ||
-  options.some((option, at) => option !== before[at] && before.includes(option));
-
 /** A step's question as students have it, if it has changed and the author has yet to say whether it is the same. */
 export function findUnsettledQuestion(
   { handedOut, sameQuestions }: Draft,
@@ -37,7 +34,8 @@ export function findUnsettledQuestion(
     .flatMap(({ steps }) => steps)
     .find((one) => one.id === id && one.prediction?.id === prediction?.id)?.prediction;
   if (!prediction || !earlier || hashWording(earlier) === hashWording(prediction)) return undefined;
-  const isSettled = sameQuestions.includes(prediction.id ?? '') && !haveOptionsMoved(earlier, prediction);
+  const isSettled =
+    sameQuestions.includes(prediction.id ?? '') && !haveOptionsMoved(earlier.options, prediction.options);
   return isSettled ? undefined : earlier;
 }
 

@@ -5,6 +5,7 @@ import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teac
 /** One version of a lesson. Its copy for students has the same identity. */
 export interface LessonIdentity {
   id?: string;
+  revision?: number;
   title: string;
   /** A hash of the predictions, the goals and what may be changed. */
   tasks: string;
@@ -36,14 +37,14 @@ const runOf = ({ playground }: Step): unknown[] => [
   playground?.view.check,
 ];
 
-export function identifyLesson({ id, title, steps }: Lesson): LessonIdentity {
+export function identifyLesson({ id, revision, title, steps }: Lesson): LessonIdentity {
   const tasks = steps.map(({ prediction, challenge, exercise, controls, actions }) => [
     prediction && [prediction.prompt, prediction.options, prediction.answer],
     challenge && [challenge.seconds, challenge.goals, controls, actions !== false],
     exercise !== undefined,
   ]);
   const runs = steps.map((step) => (hasTask(step) ? runOf(step) : undefined));
-  return { id, title, tasks: hashJson(tasks), runs: hashJson(runs) };
+  return { id, revision, title, tasks: hashJson(tasks), runs: hashJson(runs) };
 }
 
 export const lessonIdOf = ({ id, title, tasks }: LessonIdentity): string => id ?? hashJson([title, tasks]);
@@ -51,6 +52,11 @@ export const lessonIdOf = ({ id, title, tasks }: LessonIdentity): string => id ?
 export const hashWording = ({ prompt, options }: Prediction): string => hashJson([prompt, options]);
 
 export const questionIdOf = (prediction: Prediction): string => prediction.id ?? hashWording(prediction);
+
+/** Whether an answer, which is stored as a position, would now mean another option. */
+export const haveOptionsMoved = (before: readonly string[], options: readonly string[]): boolean =>
+  before.length !== options.length ||
+  options.some((option, at) => option !== before[at] && before.includes(option));
 
 /** Two hashes of a step's challenge or exercise, joined by a space: of its rules, and of its scenario. */
 export function hashTask(step: Step): string {

@@ -58,6 +58,7 @@ function checkStep(json: unknown, path: string): void {
     id: optional(title),
     question: optional(title),
     answer: optional(answer),
+    options: optional(listOf(text, 'a list of texts')),
     otherAnswers: optional(recordOf(answer, 'an object of answers')),
     task: optional(shortText),
     attempts: optional(list),
@@ -98,12 +99,13 @@ export function readResult(json: unknown): StudentResult {
     models: wholeNumber,
     name: title,
     lesson: object,
-    start: optional(objectOf({ browser: shortText, number: wholeNumber })),
+    start: optional(objectOf({ browser: shortText, number: wholeNumber, of: optional(wholeNumber) })),
     restarts: wholeNumber,
     steps: list,
   });
   readObject<LessonIdentity>(result.lesson, 'lesson', {
     id: optional(title),
+    revision: optional(wholeNumber),
     title,
     tasks: shortText,
     runs: shortText,

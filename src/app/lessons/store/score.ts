@@ -1,6 +1,6 @@
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import type { Progress } from './progress.ts';
-import { countWork, workOf } from './work.ts';
+import { countWork, findAnswer, workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
@@ -10,14 +10,14 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
   let tasks = 0;
   let solved = 0;
   for (const [index, { prediction, challenge, exercise }] of lesson.steps.entries()) {
-    const { answer, isSolved } = work[index];
+    const answer = prediction && findAnswer(work[index], prediction);
     if (prediction && answer !== undefined && answer in prediction.options) {
       answered++;
       if (answer === prediction.answer) correct++;
     }
     if (challenge || exercise) {
       tasks++;
-      if (isSolved === true) solved++;
+      if (work[index].isSolved === true) solved++;
     }
   }
   const sentences: string[] = [];

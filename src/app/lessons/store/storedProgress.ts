@@ -88,8 +88,9 @@ export function updateProgress(
   const before = progressWork.store.getState().get(learner) ?? noProgress;
   const progress = { ...before, ...change(before) };
   const work = workOf(lesson, progress);
-  if (!work.start) {
-    const { browser, count } = startsOf(progressKey);
+  const { browser, count } = startsOf(progressKey);
+  if (work.start) work.start = { ...work.start, of: count };
+  else {
     work.start = { browser, number: count + 1 };
     starts.write(progressKey, { browser, count: count + 1, current: learner });
   }

@@ -1,14 +1,14 @@
 /** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
-import { type Lesson, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
 import { attemptOf, type ChallengeResult } from './challenge.ts';
 import { type Changes, changesOf } from './changes.ts';
-import { hashTask, hasTask, identifyLesson, questionIdOf } from './identity.ts';
-import type { Progress } from './progress.ts';
+import { hashTask, hasTask, haveOptionsMoved, identifyLesson, questionIdOf } from './identity.ts';
+import { type Progress, SKIPPED } from './progress.ts';
 
 export interface StepWork {
   /** The step's id. Releases up to 0.14 went by its position. */
@@ -17,6 +17,8 @@ export interface StepWork {
   question?: string;
   /** The first answer to it. */
   answer?: number;
+  /** The options among which it was chosen. */
+  options?: readonly string[];
   /** The first answers to the questions that the step has in other versions of the lesson, by their ids. */
   otherAnswers?: Readonly<Record<string, number>>;
   /** The hash of the challenge or exercise, as it was when it was solved. */
@@ -43,8 +45,8 @@ export interface Work {
   restarts: number;
   /** The revision of the models when the first task was solved, which may be before an upgrade. */
   models?: number;
-  /** A random id of the browser, and how many learners had begun the lesson there, with this one. */
-  start?: { browser: string; number: number };
+  /** A random id of the browser, this learner's place among those who began the lesson there, and how many have. */
+  start?: { browser: string; number: number; of?: number };
 }
 
 /** Solutions that were stored without a revision are from this one at the latest. */
@@ -106,6 +108,7 @@ function fitStep(step: Step, work: StepWork, runs: string): StepWork {
     ...work,
     question,
     answer,
+    options: asked === question ? work.options : undefined,
     otherAnswers: answers.size > 0 ? Object.fromEntries(answers) : undefined,
     attempts: step.challenge && readAttempts(work.attempts, step.challenge),
     ...(!wasSolvedOnOther && { task: hasTask(step) ? hashTask(step) : undefined, runs: undefined }),
@@ -132,6 +135,16 @@ export function workOf(lesson: Lesson, progress: Progress): Work {
   return { steps, restarts: stored?.restarts ?? 0, models, start: stored?.start };
 }
 
+/** The first answer's position among the present options, which may have moved. Undefined if its option is gone. */
+export function findAnswer(
+  { answer, options: before }: StepWork,
+  { options }: Prediction,
+): number | undefined {
+  if (answer === undefined || answer === SKIPPED || !before || !haveOptionsMoved(before, options))
+    return answer;
+  return options.includes(before[answer]) ? options.indexOf(before[answer]) : undefined;
+}
+
 /** The option to show as chosen. A step whose question was replaced is open again. */
 export function shownAnswer(lesson: Lesson, progress: Progress, index: number): number | undefined {
   const { id = '', answer, otherAnswers } = workOf(lesson, progress).steps[index];
@@ -141,12 +154,15 @@ export function shownAnswer(lesson: Lesson, progress: Progress, index: number): 
 }
 
 /** The first solution stays, unless the reader solves another version of the task. */
-function afterEvent(step: StepWork, task: string, event: WorkEvent): StepWork {
+function afterEvent(step: StepWork, shown: Step, event: WorkEvent): StepWork {
+  const task = hashTask(shown);
   const isSettled = step.isSolved && step.task === task;
   const solved = { ...step, isSolved: true, task, runs: undefined };
   switch (event.kind) {
     case 'answered':
-      return { ...step, answer: step.answer ?? event.answer };
+      return step.answer === undefined
+        ? { ...step, answer: event.answer, options: shown.prediction?.options }
+        : step;
     case 'checked': {
       const attempts = withAttempt(step.attempts ?? [], event.settings, event.result);
       if (isSettled || !event.result.isSolved) return { ...step, attempts };
@@ -165,6 +181,6 @@ function afterEvent(step: StepWork, task: string, event: WorkEvent): StepWork {
 }
 
 export function withEvent(lesson: Lesson, work: Work, index: number, event: WorkEvent): Work {
-  const steps = work.steps.with(index, afterEvent(work.steps[index], hashTask(lesson.steps[index]), event));
+  const steps = work.steps.with(index, afterEvent(work.steps[index], lesson.steps[index], event));
   return { ...work, steps, models: hasSolution(steps) ? (work.models ?? MODEL_REVISION) : undefined };
 }

@@ -3,7 +3,7 @@ import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { type Lesson, type Step, stepIdOf } from '../../../../teaching/lessons/lesson.ts';
 import { hashTask, hasTask, type LessonIdentity, lessonIdOf, questionIdOf } from '../../store/identity.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
-import { fitSteps, type StepWork } from '../../store/work.ts';
+import { findAnswer, fitSteps, type StepWork } from '../../store/work.ts';
 
 export type Version = LessonIdentity & { lesson: Lesson };
 
@@ -45,17 +45,19 @@ export function createMarker(
     const { question, answer, otherAnswers } = work;
     const answers = new Map(Object.entries(otherAnswers ?? {}));
     if (question !== undefined && answer !== undefined) answers.set(question, answer);
+    if (answers.size === 0)
+      return question === undefined ? undefined : { isCorrect: false, isReplaced: false };
     const ofStep = known.filter(({ id }) => id === present.id);
     const newest = ofStep.find((one) => one.question !== undefined && answers.has(one.question));
-    const asked = newest?.question ?? [...answers.keys()].at(0) ?? question;
-    const given = answers.get(asked ?? '');
-    const key = newest?.step.prediction?.answer;
-    if (asked === undefined || (key === undefined && given !== undefined)) return undefined;
-    const isAnswered = given !== undefined;
+    const prediction = newest?.step.prediction;
+    if (!prediction) return undefined;
+    const given =
+      newest.question === question ? findAnswer(work, prediction) : answers.get(newest.question ?? '');
+    if (given === undefined) return undefined;
     return {
       answer: given,
-      isCorrect: isAnswered && given === key,
-      isReplaced: isAnswered && asked !== present.question,
+      isCorrect: given === prediction.answer,
+      isReplaced: newest.question !== present.question,
     };
   }
 

@@ -66,14 +66,16 @@ function listRemarks(result: StudentResult, all: readonly StudentResult[]): stri
   const hasNamesake = others.some((other) => other.name.toLowerCase() === name.toLowerCase());
   const neighbours = start ? others.filter((other) => other.start?.browser === start.browser) : [];
   const twin = neighbours.find((other) => other.start?.number === start?.number);
-  const earlier = new Set(
-    neighbours.map((other) => other.start?.number ?? 0).filter((n) => n < (start?.number ?? 0)),
-  );
+  const handedIn = new Set([result, ...neighbours].map((one) => one.start?.number ?? 0));
+  // A later start counts too, since one can look at the answers as someone else and then go back.
+  const begun = Math.max(start?.number ?? 0, start?.of ?? 0);
   return [
     hasNamesake && 'another file has this name',
     twin && twin.name !== name && `the same start as ${twin.name}`,
     start && start.number > 1 && `${ordinal(start.number)} start on this computer`,
-    start && earlier.size < start.number - 1 && 'an earlier start there was not handed in',
+    start &&
+      [...handedIn].filter((n) => n <= begun).length < begun &&
+      'another start on this computer was not handed in',
   ].filter((remark) => typeof remark === 'string');
 }
 
@@ -100,7 +102,11 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
     const original = fileByContent.get(content);
     let refusal = original && `a duplicate of ${original.fileName}`;
     if (!lesson) refusal = `from “${result.lesson.title}”, which is not in this browser. Add its lesson file`;
-    else if (!includes(result.lesson)) refusal = `from another lesson, “${result.lesson.title}”`;
+    else if (!includes(result.lesson))
+      refusal =
+        result.lesson.title === lesson.title
+          ? 'from another lesson or version with this title, which has to be graded separately'
+          : `from another lesson, “${result.lesson.title}”`;
     if (refusal) problems.push({ fileName, text: `${refusal}. It is left out.` });
     else fileByContent.set(content, file);
   }
@@ -118,11 +124,11 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
     const lacksMark = lesson.steps.some(
       (step, at) => (step.prediction && !marks[at].prediction) || (hasTask(step) && !marks[at].task),
     );
-    if (lacksMark && !isKnown)
-      problems.push({
-        fileName,
-        text: 'from another version of the lesson. To grade all its steps, add that version’s file.',
-      });
+    const isLater = (result.lesson.revision ?? 0) > (lesson.revision ?? 0);
+    const text = isLater
+      ? 'from a later version of the lesson, whose correct answers may differ. Add that version’s file.'
+      : 'from another version of the lesson. To grade all its steps, add that version’s file.';
+    if (!isKnown && (isLater || lacksMark)) problems.push({ fileName, text });
   }
   students.sort((a, b) => a.result.name.localeCompare(b.result.name, 'en', { numeric: true }));
   return { lesson, students, problems };
