@@ -77,6 +77,7 @@ const movedSections: Readonly<Record<string, string>> = {
   'teaching#built-in-lessons': 'teaching#teach-a-lesson',
   'teaching#predictions': 'teaching#predictions-and-actions',
   'team-model#details-of-the-model': 'team-model#stopping-rule',
+  'team-model#where-time-tokens-and-failures-go': 'team-model#tasks-and-agents',
   'team-model#correlated-errors': 'team-model#tasks-and-agents',
   'traces#the-receiver': 'traces#watch-a-running-system',
   'traces#simulate-this-workload': 'traces#what-if',
