@@ -125,3 +125,14 @@ test('the program that Start again replaced can be restored after a reload', asy
   await programIn(page).press('Control+End');
   await expect(programIn(page)).toContainText('// Mine');
 });
+
+test('the page asks before it closes on a name that is still being typed', async ({ playground, page }) => {
+  await playground.open('your-system');
+  await stepNameIn(page).click();
+  await page.keyboard.type('Sort the');
+  const question = page.waitForEvent('dialog');
+  await page.close({ runBeforeUnload: true });
+  expect((await question).type()).toBe('beforeunload');
+  await (await question).dismiss();
+  await expect(stepNameIn(page)).toHaveValue('Sort the');
+});
