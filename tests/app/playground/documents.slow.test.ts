@@ -27,6 +27,8 @@ const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts')
 const { filesToAskAbout } = await import('../../../src/app/common/store/handover.ts');
 const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
 const { navigate } = await import('../../../src/app/common/store/route.ts');
+const { scenarioWork } = await import('../../../src/app/playground/files/store/scenarioWork.ts');
+const { emptyDeleted } = await import('../../../src/app/common/store/work/collection.ts');
 
 const gossip = { ...scenarios.gossip, agents: 10 };
 const raft = { ...scenarios.raft, environment: { id: 'records', rate: 1 } };
@@ -87,6 +89,52 @@ describe('the address', () => {
     await rest();
     expect(controller.clock.status.getState()).toMatchObject({ time: 1, speed: 4, playing: false });
     expect(controller.state.session?.data.n).toBe(5);
+  });
+
+  describe('and Your work', () => {
+    const eraseAll = () => emptyDeleted(scenarioWork.list().map(({ item }) => item));
+    beforeEach(eraseAll);
+
+    it('keep one item for a maze in which learners are tried, and a module’s page leaves it alone', async () => {
+      await visit();
+      await controller.open(findShipped('playground?example=q-learning') ?? expect.unreachable(), {
+        time: 0,
+      });
+      await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
+      await showModule(controller, 'learner', 'sarsa');
+      await controller.setParameter('seed', 5);
+      await revealModule(controller, 'learner.q-learning', null);
+      await rest();
+      expect(controller.state.document.scenario.learner?.id).toBe('q-learning');
+      expect(scenarioWork.list()).toMatchObject([
+        { tag: undefined, item: { body: { scenario: { seed: 5, learner: { id: 'sarsa' } } } } },
+      ]);
+    });
+
+    it('keep nothing of the document to which Undo returns from an import', async () => {
+      await visit();
+      await openFile(controller, new File(['source,target\na,b\nb,c'], 'three.csv'));
+      await rest();
+      controller.moveInHistory('undo');
+      await expect.poll(() => controller.state.document.scenario.agents).toBe(5);
+      await rest();
+      expect(scenarioWork.list()).toMatchObject([{ detail: 'three.csv' }]);
+    });
+
+    it('return to a scenario whose item has been erased', async () => {
+      const { url, leave } = await visit();
+      await controller.setParameter('agents', 3);
+      await rest();
+      const address = location.hash.slice(1);
+      eraseAll();
+      leave();
+      navigate('overview');
+      navigate(address);
+      noticeStore.setState({ notices: [] });
+      await url.read(address);
+      expect(notices()).toEqual([]);
+      expect(controller.state.document.scenario.agents).toBe(3);
+    });
   });
 
   it('is restored after a broken link, and the run stays', async () => {

@@ -47,23 +47,25 @@ function listOwnContent(catalog: Catalog, { scenario, commands, view }: Playgrou
   return [...values, ...drawing, view.title, view.about, view.measured].filter((one) => one !== undefined);
 }
 
-function summarize({ catalog, document, opened, chosen, lastImport }: PlaygroundState): WorkSummary {
+function summarize({ catalog, document }: PlaygroundState, { opened, chosen, file }: Strand): WorkSummary {
   const { title } = headingOf(catalog, document);
   if (hasSteps(catalog, document.scenario) && document.example === undefined) {
     const names = readProcess(document.scenario.environment).steps.map(({ name }) => name);
     return { title, tag: 'system', detail: names.join(', ').slice(0, MAX_DETAIL_LENGTH) };
   }
-  const { subject, measured } = document.view;
-  const isShipped = originalOf(document) !== undefined || hasOwnDesigns(document) || (subject && chosen);
-  const shippedContent = isShipped ? listOwnContent(catalog, originalOf(document) ?? opened) : [];
+  const original = originalOf(document) ?? originalOf(opened);
+  const isShipped = original !== undefined || hasOwnDesigns(document) || chosen !== null;
+  const shippedContent = isShipped ? listOwnContent(catalog, original ?? opened) : [];
   const isMinor =
     isShipped &&
     listOwnContent(catalog, document).every((one) => shippedContent.some((other) => isSameValue(one, other)));
-  return { title, tag: isMinor ? 'minor' : undefined, detail: lastImport?.file.name ?? measured?.name };
+  return { title, tag: isMinor ? 'minor' : undefined, detail: file ?? document.view.measured?.name };
 }
 
-/** The edits of one opened document, and the item that they are saved to. */
-export interface Strand {
+/** The edits of one opened document, and the item that they are saved to. `opened` and `chosen` are as at its start. */
+export interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen'> {
+  /** The name of the file that it was imported from. */
+  file?: string;
   /** The document as it was last saved, or else as it was opened. */
   document: PlaygroundDocument;
   /** Absent until the first edit. `revision` is the item's when this tab last read or wrote it. */
@@ -72,52 +74,51 @@ export interface Strand {
   hash?: string;
 }
 
+const startStrand = ({ document, opened, chosen, report }: PlaygroundState): Strand => ({
+  document,
+  opened,
+  chosen,
+  file: report?.request?.file.name,
+});
+
 /**
  * Saves the Playground's document in Your work. Each document that is opened gets an item of its own at its first edit,
  * so opening one never overwrites another.
  */
 export class WorkKeeper {
   private readonly controller: PlaygroundController;
-  /** The strand of each document that has been on screen, since Undo can bring one back. */
-  private readonly strands = new WeakMap<PlaygroundDocument, Strand>();
+  /** The strand of each `work` that has been on screen, since Undo can bring one back. */
+  private readonly strands = new WeakMap<object, Strand>();
   strand: Strand;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
-    this.strand = { document: controller.state.document };
+    this.strand = startStrand(controller.state);
     controller.store.subscribe((state, previous) => {
-      if (state.document !== previous.document || state.opened !== previous.opened)
-        this.follow(state, previous);
+      if (state.work === previous.work) return;
+      this.save(previous);
+      this.continueStrand(this.strands.get(state.work) ?? startStrand(state));
     });
-  }
-
-  private follow({ document, opened, edits }: PlaygroundState, previous: PlaygroundState): void {
-    // An example that is opened again is the same object as before, unlike a file or a link.
-    const isOpenedAfresh = document === opened && edits.at(0)?.isLoading;
-    const continued = this.strands.get(document) ?? (opened === previous.opened ? this.strand : undefined);
-    const strand = isOpenedAfresh || !continued ? { document } : continued;
-    if (strand !== this.strand) this.save(previous);
-    this.continueStrand(strand);
   }
 
   /** Says that the document which has just been opened goes on with a strand. */
   continueStrand(strand: Strand): void {
     this.strand = strand;
-    this.strands.set(this.controller.state.document, strand);
+    this.strands.set(this.controller.state.work, strand);
   }
 
   /** Says that the document which has just been opened is that of an item. */
   continueItem(id: string): void {
     const revision = findItem('scenario', id)?.revision ?? 0;
-    this.continueStrand({ document: this.controller.state.document, item: { id, revision } });
+    this.continueStrand({ ...startStrand(this.controller.state), item: { id, revision } });
   }
 
   /** Saves what has changed. With `needsItem`, an unedited document is saved too. Returns whether it has saved. */
   save(state = this.controller.state, needsItem = false): boolean {
     const { strand } = this;
-    const { document, lastImport } = state;
+    const { document } = state;
     const stored = strand.item && findItem('scenario', strand.item.id);
-    const isNew = !strand.item && (needsItem || lastImport !== null);
+    const isNew = !strand.item && (needsItem || strand.file !== undefined);
     if (document === strand.document && !isNew) return false;
     const own = stored && !stored.deletedAt && stored.revision === strand.item?.revision ? stored : undefined;
     // A change of the view alone makes neither an item nor a copy.
@@ -125,10 +126,10 @@ export class WorkKeeper {
     if (stored && !own && !stored.deletedAt)
       showNotice({
         id: 'work-copy',
-        text: 'Another tab has changed this scenario, so your version is saved as a copy.',
+        text: 'Your work has a newer version of this scenario, so this one is saved as a copy.',
       });
     const id = own?.id ?? newWorkId();
-    const summary = summarize(state);
+    const summary = summarize(state, strand);
     // The name of an imported file is known only until a reload.
     summary.detail ??= stored?.detail;
     scenarioWork.save(id, documentToJson(omitDefaultDisplay(document)), summary);
