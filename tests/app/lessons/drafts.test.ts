@@ -47,7 +47,7 @@ describe('a draft', () => {
     expect(() => loadLesson(file)).toThrow('Step 2: id: "same"; expected an id that no other step has');
   });
 
-  it('asks once whether a question that was handed out is the same, and again if its options move', () => {
+  it('asks once for each new wording whether a question that was handed out is the same', () => {
     const id = drafts.createDraft(lesson);
     function isAskedAfter(change: object): boolean {
       const { lesson: own } = draftOf(id);
@@ -59,10 +59,7 @@ describe('a draft', () => {
     versions.handOut(draftOf(id).lesson);
     expect([{ answer: 0 }, { prompt: 'Which?' }].map(isAskedAfter)).toEqual([false, true]);
     versions.settleQuestion(id, 0, true);
-    expect([{ prompt: 'Which one?' }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([
-      false,
-      true,
-    ]);
+    expect([{ answer: 1 }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([false, true]);
   });
 
   it('of someone else’s lesson is a new lesson, unless its author says otherwise', () => {
@@ -76,6 +73,17 @@ describe('a draft', () => {
     const other = draftOf(drafts.draftForEditing(packLesson(changedByHand), changedByHand));
     expect(other.lesson).toMatchObject({ id: 'theirs', goal: 'Another' });
   });
+});
+
+it('a file without ids opens its draft again, and the draft that was changed last is the newest', () => {
+  const file = { ...lesson, title: 'Handwritten' };
+  const id = drafts.draftForEditing(packLesson(file), file);
+  for (const goal of ['a', 'ab', 'abc']) drafts.saveDraft(id, { ...draftOf(id).lesson, goal });
+  expect(drafts.draftForEditing(packLesson(file), file)).toBe(id);
+  const changed = { ...file, takeaway: 'By hand' };
+  const other = drafts.draftForEditing(packLesson(changed), changed);
+  drafts.saveDraft(other, draftOf(other).lesson);
+  expect(draftOf(other).lesson.revision).toBeGreaterThan(draftOf(id).lesson.revision!);
 });
 
 describe('what release 0.14 stored', () => {

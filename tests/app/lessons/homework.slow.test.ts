@@ -20,7 +20,7 @@ const { SKIPPED } = await import('../../../src/app/lessons/store/progress.ts');
 const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
 const { beginSitting } = await import('../../../src/app/lessons/store/sitting.ts');
 const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
-const { workOf } = await import('../../../src/app/lessons/store/work.ts');
+const { shownAnswer, workOf } = await import('../../../src/app/lessons/store/work.ts');
 
 const pick = <T>(chance: Chance, options: readonly T[]): T => options[chance.below(options.length)];
 
@@ -55,6 +55,9 @@ const challengeOf = (atLeast: number) => ({
   goals: [{ label: 'Agents', kind: 'parameter' as const, id: 'agents', atLeast }],
 });
 const questionOf = ({ prediction }: Step): string => prediction?.prompt.split(' ')[0] ?? '';
+/** The model knows an option by its text. */
+const optionOf = ({ prediction }: Step, at?: number): string | undefined =>
+  at === undefined ? undefined : (prediction?.options[at] ?? 'Revealed');
 const isEnough = (step: Pick<Step, 'challenge'>, agents: number): boolean =>
   agents >= (step.challenge?.goals[0].atLeast ?? Infinity);
 
@@ -62,7 +65,7 @@ class Lecturer {
   readonly computer: Computer = {};
   readonly handedOut: Lesson[] = [];
   /** The latest correct option of each question. */
-  readonly keys = new Map<string, number>();
+  readonly keys = new Map<string, string | undefined>();
   private readonly draftId: string;
   private edits = 0;
 
@@ -79,7 +82,8 @@ class Lecturer {
   share(): void {
     versions.handOut(this.lesson);
     this.handedOut.push(this.lesson);
-    for (const step of this.lesson.steps) this.keys.set(questionOf(step), step.prediction!.answer);
+    for (const step of this.lesson.steps)
+      this.keys.set(questionOf(step), optionOf(step, step.prediction!.answer));
   }
 
   edit(chance: Chance): void {
@@ -95,7 +99,13 @@ class Lecturer {
       ask({ prompt });
       versions.settleQuestion(id, index, isSame);
     }
+    function moveOptions(id: string): void {
+      const { options, answer } = step.prediction!;
+      ask({ options: [...options.slice(1), options[0]], answer: (answer + 2) % 3 });
+      versions.settleQuestion(id, index, true);
+    }
     pick(chance, [
+      () => moveOptions(this.draftId),
       () => reword(this.draftId, `${questionOf(step)} which, ${name}?`, true),
       () => reword(this.draftId, `${name} which?`, false),
       () => ask({ answer: chance.below(3) }),
@@ -112,13 +122,17 @@ class Lecturer {
 
 /** What a student did in one step. */
 interface Deeds {
-  firstAnswers: Map<string, number>;
+  firstAnswers: Map<string, string | undefined>;
+  /** What the step may show as chosen, by question. */
+  chosen: Map<string, (string | undefined)[]>;
   isSolved: boolean;
   wasHelped: boolean;
 }
 
 class Student {
   readonly deeds = new Map<string, Deeds>();
+  /** The questions for which the page showed an option that the student did not choose. */
+  readonly wronglyShown: string[] = [];
   private learner?: string;
   readonly name: string;
   private readonly computer: Computer;
@@ -140,19 +154,32 @@ class Student {
     this.learner ??= learners.currentLearner(opened.progressKey);
     for (const { title } of version.steps)
       if (!this.deeds.has(title))
-        this.deeds.set(title, { firstAnswers: new Map(), isSolved: false, wasHelped: false });
+        this.deeds.set(title, {
+          firstAnswers: new Map(),
+          chosen: new Map(),
+          isSolved: false,
+          wasHelped: false,
+        });
     return opened;
   }
 
   async work(chance: Chance, lecturer: Lecturer): Promise<void> {
     const opened = await this.open(chance, lecturer);
-    const sitting = beginSitting(opened, chance.flip(0.4));
+    const isPresenting = chance.flip(0.4);
+    const sitting = beginSitting(opened, isPresenting);
     for (const [index, step] of opened.lesson.steps.entries()) {
       const deeds = this.deeds.get(step.title)!;
+      const question = questionOf(step);
+      const shown = () =>
+        optionOf(step, shownAnswer(opened.lesson, learners.currentProgress(opened.progressKey), index));
+      const chosen = deeds.chosen.get(question) ?? [];
+      if (![undefined, ...chosen].includes(shown())) this.wronglyShown.push(question);
       const choice = chance.flip(0.2) ? SKIPPED : chance.below(3);
       if (index === 0 || chance.flip(0.5)) {
         sitting.answer(index, choice);
-        if (!deeds.firstAnswers.has(questionOf(step))) deeds.firstAnswers.set(questionOf(step), choice);
+        if (!deeds.firstAnswers.has(question)) deeds.firstAnswers.set(question, optionOf(step, choice));
+        deeds.chosen.set(question, [...chosen, optionOf(step, choice)]);
+        if (!isPresenting && shown() !== optionOf(step, choice)) this.wronglyShown.push(question);
       }
       if (chance.flip(0.15)) {
         sitting.record(index, { kind: pick(chance, ['sawHint', 'sawSolution'] as const) });
@@ -232,6 +259,7 @@ it.each(range(1, 31))('the gradebook equals what each student did, with seed %i'
     await student.work(chance, lecturer);
     if (chance.flip(0.4)) lecturer.edit(chance);
   }
+  expect(students.flatMap(({ wronglyShown }) => wronglyShown)).toEqual([]);
   const files: File[] = [];
   for (const student of students) files.push(await student.handIn(chance, lecturer));
   sitAt(lecturer.computer);

@@ -1,4 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { identifyLesson } from '../../../src/app/lessons/store/identity.ts';
+import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
 import { toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
 import { encodeLessonFile, lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
@@ -82,6 +84,44 @@ test('two students share a browser, and are graded after a typo is mended', asyn
   expect(gradebook).toMatch(
     /\nStudent 1,1,0,0,A,1,.*,\nStudent 2,0,0,0,B,0,.*,second start on this computer\n/,
   );
+});
+
+test('a result of release 0.14 is graded after its lesson is corrected', async ({ app, lab, page }) => {
+  const prediction = { prompt: 'Wich?', options: ['Sooner', 'Later'], answer: 0 };
+  const lesson = { title: 'Class', steps: [{ title: 'Guess', question: 'gossip', prediction }] };
+  const result = encodeResultFile('Student 1', identifyLesson(lesson), {
+    restarts: 0,
+    steps: [{ answer: 1 }],
+  });
+  await lab.open(lessonLink(packLesson(lesson)));
+  await app.press('Edit');
+  await page.getByRole('button', { name: /Guess/ }).first().click();
+  const editor = page.url();
+  await app.input('Question').fill('Which?');
+  await app.input('Option 1').fill('Later');
+  await app.input('Option 2').fill('Sooner');
+  await lab.open('lessons/results');
+  await expect(app.button('Add files')).toBeVisible();
+  await page
+    .locator('input[type=file]')
+    .setInputFiles({ name: '1.json', mimeType: '', buffer: Buffer.from(result) });
+  await expect(app.group('Same question?')).toBeVisible();
+  await expect(app.button('Download CSV')).toBeDisabled();
+  await app.press('Yes, keep their answers');
+  const row = page.getByRole('row').filter({ hasText: 'Student 1' });
+  await expect(row).toContainText('1 of 1');
+
+  await page.goto(editor);
+  await app.input('Option 2 is correct').check();
+  await page.goBack();
+  await expect(row).toContainText('0 of 1');
+  await expect(app.button('Download CSV')).toBeEnabled();
+
+  await page.goto(editor);
+  await app.press('Add option');
+  await app.press('Yes, keep their answers');
+  await page.goBack();
+  await expect(page.getByText('Class: this draft is incomplete')).toBeVisible();
 });
 
 test('an answer in a question step is graded, and own and begun lessons stand first', async ({

@@ -329,6 +329,15 @@ describe('a class’s files', () => {
       expect(marks[0].prediction).toEqual(mark && { ...mark, isReplaced: false });
     });
 
+    it('are graded on the earlier version if the chosen option is gone', () => {
+      const before = versionWith(1, { answer: 0 });
+      const { marks } = studentOf(resultOn(before), [
+        versionWith(2, { options: ['a', 'c'], answer: 1 }),
+        before,
+      ]);
+      expect(marks[0].prediction).toEqual({ answer: 1, isCorrect: false, isReplaced: true });
+    });
+
     it('are reported if the lecturer’s copy is from before a correction', () => {
       const [before, after] = [versionWith(1, { answer: 0 }), versionWith(2, { answer: 1 })];
       const problemsOf = (own: Lesson, lecturers: Lesson) =>

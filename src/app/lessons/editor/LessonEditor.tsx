@@ -166,10 +166,9 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
             isTour={lesson.tour === true}
             onChange={changeStep}
           >
-            {earlier && step.prediction && (
+            {earlier && (
               <SameQuestion
                 earlier={earlier}
-                present={step.prediction}
                 onSettle={(isSame) => {
                   setProblem(undefined);
                   settleQuestion(id, selected, isSame);

@@ -1,4 +1,4 @@
-import { type ReactNode, useRef } from 'react';
+import { type ReactNode, useEffect, useRef } from 'react';
 import { useStore } from 'zustand';
 import { encodeCsv } from '../../../input/csv.ts';
 import { downloadFile } from '../../common/download.ts';
@@ -7,6 +7,9 @@ import { HeaderAction } from '../../common/HeaderActions.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { presentingStore, startPresenting } from '../../common/store/presentation.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
+import { SameQuestion } from '../editor/SameQuestion.tsx';
+import { lessonWork, listDrafts } from '../store/drafts.ts';
+import { listDoubtfulKeys, settleQuestion } from '../store/handedOut.ts';
 import { StepResults } from './StepResults.tsx';
 import {
   addResultFiles,
@@ -65,7 +68,7 @@ async function downloadGradebook(): Promise<void> {
     );
 }
 
-function Actions(): ReactNode {
+function Actions({ areMarksKnown }: { areMarksKnown: boolean }): ReactNode {
   const { roster, progress, files, unread } = useStore(classStore);
   const fileInput = useRef<HTMLInputElement>(null);
   return (
@@ -87,7 +90,7 @@ function Actions(): ReactNode {
         <button
           type="button"
           className="button"
-          disabled={progress !== null}
+          disabled={progress !== null || !areMarksKnown}
           onClick={() => void downloadGradebook()}
         >
           Download CSV
@@ -104,10 +107,18 @@ function Actions(): ReactNode {
 
 /** A class's result files. A presentation shows no names. */
 export function ResultsPage(): ReactNode {
-  const { roster, unread, verifications } = useStore(classStore);
+  const { files, gradedWith, roster, unread, verifications } = useStore(classStore);
+  const drafts = useStore(lessonWork.store);
   const showsNames = !useStore(presentingStore);
   const { lesson, students } = roster;
   const problems = [...unread, ...roster.problems];
+  const doubts = listDrafts(drafts)
+    .filter(([, draft]) => draft.lesson.id === lesson?.id)
+    .flatMap(([id, draft]) => listDoubtfulKeys(draft).map((doubt) => ({ id, ...doubt })));
+  const isStale = files.length > 0 && gradedWith !== drafts;
+  useEffect(() => {
+    if (files.length > 0 && gradedWith !== drafts) addResultFiles([]).catch(showError);
+  }, [files, gradedWith, drafts]);
   usePageTitle('Results');
   return (
     <div className="lesson-page">
@@ -121,7 +132,7 @@ export function ResultsPage(): ReactNode {
               : 'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded.'}
           </p>
         </div>
-        {showsNames && <Actions />}
+        {showsNames && <Actions areMarksKnown={!isStale && doubts.length === 0} />}
       </div>
       {showsNames && problems.length > 0 && (
         <ul className="lesson-error results-problems" aria-label="Files with problems">
@@ -132,6 +143,17 @@ export function ResultsPage(): ReactNode {
           ))}
         </ul>
       )}
+      {showsNames &&
+        doubts.map(({ id, index, earlier }) => (
+          <SameQuestion
+            key={`${id} ${index}`}
+            earlier={earlier}
+            onSettle={(isSame) => settleQuestion(id, index, isSame)}
+          >
+            Your draft has other words and another correct option in step {index + 1}, so the marks depend on
+            this.
+          </SameQuestion>
+        ))}
       {showsNames && <Verifying />}
       <div className="results-steps">
         {lesson?.steps.map((step, index) => (

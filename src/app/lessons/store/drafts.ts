@@ -20,7 +20,7 @@ export interface Draft {
   lesson: Lesson;
   /** The versions that students may have, newest first. */
   handedOut: readonly Lesson[];
-  /** The ids of the questions whose new words the author has declared to mean the same, since the last of those. */
+  /** The hashes of the new wordings that the author has declared to be the same questions, since the last of those. */
   sameQuestions: readonly string[];
 }
 
@@ -83,7 +83,10 @@ function withNewIds(steps: readonly Step[]): Step[] {
 
 export function saveDraft(id: string, lesson: Lesson): void {
   selectDraft(id);
-  const revised = { ...lesson, id: lesson.id ?? id, revision: (lesson.revision ?? 0) + 1 };
+  // Of several drafts of one lesson, the one that was changed last is graded.
+  const siblings = [...lessonWork.store.getState().values()].filter((other) => other.id === lesson.id);
+  const revision = Math.max(...[lesson, ...siblings].map((one) => one.revision ?? 0)) + 1;
+  const revised = { ...lesson, id: lesson.id ?? id, revision };
   const { handedOut = [], sameQuestions = [] } = findDraft(id) ?? {};
   writeDraft(id, { lesson: { ...revised, steps: withNewIds(lesson.steps) }, handedOut, sameQuestions });
 }
@@ -116,8 +119,9 @@ export function draftForEditing(address: string, lesson: Lesson): string {
   const own = isShared ? drafts.find((draft) => draft.lesson.id === original.id) : undefined;
   // A file that was changed by hand still has its draft's revision, and gets a draft of its own.
   const isAhead = own && (own.lesson.revision ?? 0) > (lesson.revision ?? Infinity);
-  if (own && (isAhead || packLesson(own.lesson) === address)) return own.id;
-  const untouched = drafts.find((draft) => contentOf(draft.lesson) === contentOf(original));
+  const isSame = (version: Lesson): boolean => contentOf(version) === contentOf(original);
+  if (own && (isAhead || packLesson(own.lesson) === address || own.handedOut.some(isSame))) return own.id;
+  const untouched = drafts.find((draft) => isSame(draft.lesson));
   if (untouched) return untouched.id;
   const id = createDraft(original);
   if (!isShared) return id;

@@ -3,7 +3,8 @@ import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
 import { type Draft, findDraft, listDrafts, saveDraft, writeDraft } from './drafts.ts';
-import { hashWording, haveOptionsMoved, identifyLesson } from './identity.ts';
+import { hashWording, identifyLesson } from './identity.ts';
+import { findAnswer } from './work.ts';
 
 function gradedContentOf(lesson: Lesson): string {
   const { title, tasks, runs } = identifyLesson(lesson);
@@ -33,19 +34,25 @@ export function findUnsettledQuestion(
   const earlier = handedOut
     .flatMap(({ steps }) => steps)
     .find((one) => one.id === id && one.prediction?.id === prediction?.id)?.prediction;
-  if (!prediction || !earlier || hashWording(earlier) === hashWording(prediction)) return undefined;
-  const isSettled =
-    sameQuestions.includes(prediction.id ?? '') && !haveOptionsMoved(earlier.options, prediction.options);
-  return isSettled ? undefined : earlier;
+  if (!prediction || !earlier) return undefined;
+  return [hashWording(earlier), ...sameQuestions].includes(hashWording(prediction)) ? undefined : earlier;
 }
+
+/** The unsettled questions whose correct option has changed too. No mark is known until the author has settled them. */
+export const listDoubtfulKeys = (draft: Draft): { index: number; earlier: Prediction }[] =>
+  draft.lesson.steps.flatMap((step, index) => {
+    const earlier = findUnsettledQuestion(draft, step);
+    const isDoubtful = earlier && findAnswer(step.prediction ?? {}, earlier) !== earlier.answer;
+    return isDoubtful ? { index, earlier } : [];
+  });
 
 /** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
 export function settleQuestion(id: string, index: number, isSame: boolean): void {
   const draft = findDraft(id);
   const prediction = draft?.lesson.steps[index].prediction;
-  if (!draft || !prediction?.id) return;
+  if (!draft || !prediction) return;
   const { lesson, sameQuestions } = draft;
-  if (isSame) return writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, prediction.id] });
+  if (isSame) return writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, hashWording(prediction)] });
   const replaced = { ...lesson.steps[index], prediction: { ...prediction, id: undefined } };
   saveDraft(id, { ...lesson, steps: lesson.steps.with(index, replaced) });
 }

@@ -53,11 +53,6 @@ export const hashWording = ({ prompt, options }: Prediction): string => hashJson
 
 export const questionIdOf = (prediction: Prediction): string => prediction.id ?? hashWording(prediction);
 
-/** Whether an answer, which is stored as a position, would now mean another option. */
-export const haveOptionsMoved = (before: readonly string[], options: readonly string[]): boolean =>
-  before.length !== options.length ||
-  options.some((option, at) => option !== before[at] && before.includes(option));
-
 /** Two hashes of a step's challenge or exercise, joined by a space: of its rules, and of its scenario. */
 export function hashTask(step: Step): string {
   const { challenge, controls, actions } = step;

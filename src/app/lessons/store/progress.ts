@@ -16,6 +16,8 @@ export interface Progress {
   step: number;
   /** The chosen option of a prediction, or of a tour's guess. */
   answers: ByStepId<number>;
+  /** The question and the options that each of those answers was given to. */
+  asked?: ByStepId<{ question: string; options: readonly string[] }>;
   solved: ByStepId<boolean>;
   /** The reader's latest successful run. */
   solutions?: ByStepId<RunSpec>;

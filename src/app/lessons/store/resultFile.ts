@@ -48,18 +48,20 @@ const measured: FieldRule = {
   expected: 'a number or null',
 };
 
-const answer: FieldRule = {
-  accepts: (value) => value === SKIPPED || wholeNumber.accepts(value),
-  expected: `the index of an option, or ${SKIPPED}`,
+const answerFields = {
+  answer: optional({
+    accepts: (value) => value === SKIPPED || wholeNumber.accepts(value),
+    expected: `the index of an option, or ${SKIPPED}`,
+  }),
+  options: optional(listOf(text, 'a list of texts')),
 };
 
 function checkStep(json: unknown, path: string): void {
   const { attempts, solution } = readObject<StepWork>(json, path, {
     id: optional(title),
     question: optional(title),
-    answer: optional(answer),
-    options: optional(listOf(text, 'a list of texts')),
-    otherAnswers: optional(recordOf(answer, 'an object of answers')),
+    ...answerFields,
+    otherAnswers: optional(recordOf(objectOf(answerFields), 'an object of answers')),
     task: optional(shortText),
     attempts: optional(list),
     isSolved: flag,

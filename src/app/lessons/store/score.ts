@@ -1,28 +1,23 @@
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import { hasTask } from './identity.ts';
 import type { Progress } from './progress.ts';
 import { countWork, findAnswer, workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
   const work = workOf(lesson, progress).steps;
-  let answered = 0;
-  let correct = 0;
-  let tasks = 0;
-  let solved = 0;
-  for (const [index, { prediction, challenge, exercise }] of lesson.steps.entries()) {
+  const verdicts = lesson.steps.flatMap(({ prediction }, index) => {
     const answer = prediction && findAnswer(work[index], prediction);
-    if (prediction && answer !== undefined && answer in prediction.options) {
-      answered++;
-      if (answer === prediction.answer) correct++;
-    }
-    if (challenge || exercise) {
-      tasks++;
-      if (work[index].isSolved === true) solved++;
-    }
-  }
+    return answer !== undefined && prediction?.options[answer] !== undefined
+      ? answer === prediction.answer
+      : [];
+  });
+  const tasks = lesson.steps.flatMap((step, index) => (hasTask(step) ? work[index] : []));
+  const correct = verdicts.filter(Boolean).length;
+  const solved = tasks.filter(({ isSolved }) => isSolved).length;
   const sentences: string[] = [];
-  if (answered > 0) sentences.push(`You predicted ${correct} of ${answered} correctly.`);
-  if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks}.`);
+  if (verdicts.length > 0) sentences.push(`You predicted ${correct} of ${verdicts.length} correctly.`);
+  if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks.length}.`);
   return sentences.join(' ');
 }
 

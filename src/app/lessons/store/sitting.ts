@@ -7,6 +7,7 @@ import type { RunSpec } from '../../../content/schema/document.ts';
 import { stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { withAttempt } from './attempts.ts';
 import type { ChallengeResult } from './challenge.ts';
+import { questionIdOf } from './identity.ts';
 import { noProgress, type Progress } from './progress.ts';
 import { type OpenedLesson, updateProgress } from './storedProgress.ts';
 import { withEvent, type WorkEvent, workOf } from './work.ts';
@@ -38,12 +39,19 @@ export function beginSitting(opened: OpenedLesson, isPresenting: boolean): Sitti
 
   function answer(index: number, choice: number | undefined): void {
     const id = idAt(index);
-    if (choice !== undefined && lesson.steps[index].prediction)
-      record(index, { kind: 'answered', answer: choice });
-    if (isPresenting) presented.setState(({ answers }) => ({ answers: { ...answers, [id]: choice } }));
-    updateProgress(opened, ({ answers }) => ({
-      answers: { ...answers, [id]: isPresenting ? (answers[id] ?? choice) : choice },
-    }));
+    const { prediction } = lesson.steps[index];
+    if (choice !== undefined && prediction) record(index, { kind: 'answered', answer: choice });
+    const show: Change = ({ answers, asked }) => ({
+      answers: { ...answers, [id]: choice },
+      asked: {
+        ...asked,
+        [id]: prediction && { question: questionIdOf(prediction), options: prediction.options },
+      },
+    });
+    if (isPresenting) presented.setState(show);
+    updateProgress(opened, (stored) =>
+      isPresenting && stored.answers[id] !== undefined ? {} : show(stored),
+    );
   }
 
   function startOver(): void {

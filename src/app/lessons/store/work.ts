@@ -7,20 +7,24 @@ import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
 import { attemptOf, type ChallengeResult } from './challenge.ts';
 import { type Changes, changesOf } from './changes.ts';
-import { hashTask, hasTask, haveOptionsMoved, identifyLesson, questionIdOf } from './identity.ts';
+import { hashTask, hasTask, identifyLesson, questionIdOf } from './identity.ts';
 import { type Progress, SKIPPED } from './progress.ts';
 
-export interface StepWork {
+export interface Answer {
+  /** The position of the chosen option. */
+  answer?: number;
+  /** The options among which it was chosen. */
+  options?: readonly string[];
+}
+
+/** Its answer is the first one to the step's prediction. */
+export interface StepWork extends Answer {
   /** The step's id. Releases up to 0.14 went by its position. */
   id?: string;
   /** The id of the step's prediction. */
   question?: string;
-  /** The first answer to it. */
-  answer?: number;
-  /** The options among which it was chosen. */
-  options?: readonly string[];
   /** The first answers to the questions that the step has in other versions of the lesson, by their ids. */
-  otherAnswers?: Readonly<Record<string, number>>;
+  otherAnswers?: Readonly<Record<string, Answer>>;
   /** The hash of the challenge or exercise, as it was when it was solved. */
   task?: string;
   /** The reader's own presses of Check. */
@@ -95,20 +99,29 @@ export function countWork({ work, answers, solved }: Progress): number {
   return Math.max(shown, isWork(work) ? work.steps.filter(isObject).filter(isBegun).length : 0);
 }
 
+/** The first answer to each question that a step has had, by the question's id. */
+export function listAnswers({ question, answer, options, otherAnswers }: StepWork): Map<string, Answer> {
+  const answers = new Map(Object.entries(otherAnswers ?? {}));
+  if (question !== undefined && answer !== undefined) answers.set(question, { answer, options });
+  return answers;
+}
+
 /** Work that names no question or task was done on the step's own. `runs` is the hash of the lesson's scenarios. */
 function fitStep(step: Step, work: StepWork, runs: string): StepWork {
   const question = step.prediction && questionIdOf(step.prediction);
-  const answers = new Map(Object.entries(work.otherAnswers ?? {}));
-  const asked = work.question ?? question;
-  if (asked !== undefined && work.answer !== undefined) answers.set(asked, work.answer);
-  const answer = answers.get(question ?? '');
+  const answers = listAnswers({
+    options: step.prediction?.options,
+    ...work,
+    question: work.question ?? question,
+  });
+  const { answer, options } = answers.get(question ?? '') ?? {};
   answers.delete(question ?? '');
   const wasSolvedOnOther = work.isSolved && (work.task !== undefined || (work.runs ?? runs) !== runs);
   return {
     ...work,
     question,
     answer,
-    options: asked === question ? work.options : undefined,
+    options,
     otherAnswers: answers.size > 0 ? Object.fromEntries(answers) : undefined,
     attempts: step.challenge && readAttempts(work.attempts, step.challenge),
     ...(!wasSolvedOnOther && { task: hasTask(step) ? hashTask(step) : undefined, runs: undefined }),
@@ -135,22 +148,28 @@ export function workOf(lesson: Lesson, progress: Progress): Work {
   return { steps, restarts: stored?.restarts ?? 0, models, start: stored?.start };
 }
 
-/** The first answer's position among the present options, which may have moved. Undefined if its option is gone. */
-export function findAnswer(
-  { answer, options: before }: StepWork,
-  { options }: Prediction,
-): number | undefined {
-  if (answer === undefined || answer === SKIPPED || !before || !haveOptionsMoved(before, options))
-    return answer;
+/**
+ * An answer's position among the present options. It follows its option's text, or keeps its place if the options
+ * were only reworded. Undefined if its option is gone.
+ */
+export function findAnswer({ answer, options: before }: Answer, { options }: Prediction): number | undefined {
+  if (answer === undefined || answer === SKIPPED || !before) return answer;
+  const haveMoved =
+    before.length !== options.length ||
+    options.some((option, at) => option !== before[at] && before.includes(option));
+  if (!haveMoved) return answer;
   return options.includes(before[answer]) ? options.indexOf(before[answer]) : undefined;
 }
 
 /** The option to show as chosen. A step whose question was replaced is open again. */
 export function shownAnswer(lesson: Lesson, progress: Progress, index: number): number | undefined {
-  const { id = '', answer, otherAnswers } = workOf(lesson, progress).steps[index];
+  const { prediction } = lesson.steps[index];
+  const first = workOf(lesson, progress).steps[index];
+  const { id = '' } = first;
   const latest = progress.answers[id];
-  // With several questions, the latest answer may be to another of them.
-  return otherAnswers && latest !== undefined ? answer : latest;
+  if (!prediction || latest === undefined || first.answer === undefined) return undefined;
+  const { question, options } = progress.asked?.[id] ?? first;
+  return findAnswer(question === first.question ? { answer: latest, options } : first, prediction);
 }
 
 /** The first solution stays, unless the reader solves another version of the task. */

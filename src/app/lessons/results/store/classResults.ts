@@ -17,7 +17,7 @@ import { withProgram } from '../../../playground/code/store/programRun.ts';
 import { callEditor } from '../../../playground/store/editorClient.ts';
 import { completeCatalog } from '../../../playground/store/catalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
-import { listDrafts } from '../../store/drafts.ts';
+import { lessonWork, listDrafts } from '../../store/drafts.ts';
 import { listGradedVersions } from '../../store/handedOut.ts';
 import { runAdjustments, runCheck } from '../../store/runCheck.ts';
 import type { Verifications } from './grades.ts';
@@ -29,6 +29,8 @@ interface ClassResults {
   files: readonly ResultFile[];
   /** Lessons that were dropped with the files, the latest first, also with each earlier version of the examples that they name. */
   lessons: readonly Lesson[];
+  /** The drafts as they were when the roster was built. */
+  gradedWith?: ReturnType<typeof lessonWork.store.getState>;
   /** Files that could not be read. */
   unread: readonly Problem[];
   /** The lesson that most files answer, and its students. */
@@ -131,8 +133,10 @@ export async function verifyAll(scope: Scope): Promise<boolean> {
   return true;
 }
 
-/** Every version of the drafts that some file names, as students received it. An incomplete one is left out. */
-async function loadDrafts(files: readonly ResultFile[]): Promise<Lesson[]> {
+/** Every version of the drafts that some file names, as students received it. An incomplete one is a problem. */
+async function loadDrafts(
+  files: readonly ResultFile[],
+): Promise<{ versions: Lesson[]; problems: Problem[] }> {
   const isNamed = ({ id, title }: Lesson): boolean =>
     files.some(({ result: { lesson } }) => lesson.id === id || lesson.title === title);
   const drafts = listDrafts()
@@ -142,10 +146,17 @@ async function loadDrafts(files: readonly ResultFile[]): Promise<Lesson[]> {
   const loaded = await Promise.allSettled(
     drafts.map((draft) => callEditor(async (editor) => editor.loadPackedLesson(packLesson(draft)))),
   );
-  return loaded.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value.lesson : []));
+  const text =
+    'this draft is incomplete, so its corrections do not count. Play in its editor shows what is missing.';
+  return {
+    versions: loaded.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value.lesson : [])),
+    problems: drafts
+      .filter((_, at) => loaded[at].status === 'rejected')
+      .map(({ title }) => ({ fileName: title, text })),
+  };
 }
 
-/** Adds files to those that are open, and starts to verify their challenges. */
+/** Adds files to those that are open, grades them all, and starts to verify their challenges. */
 export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   const { results, lessonFiles, problems } = await readFiles(dropped);
   const added: Lesson[] = [];
@@ -157,14 +168,16 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
       problems.push({ fileName: file.name, text: errorText(error).replace(`${file.name}: `, '') });
     }
   }
+  const gradedWith = lessonWork.store.getState();
   const drafts = await loadDrafts([...classStore.getState().files, ...results]);
   cancelVerifying();
   classStore.setState((before) => {
     const files = [...before.files, ...results];
     const lessons = [...added, ...before.lessons];
     const builtIn = builtInLessons.map(({ lesson }) => lesson);
-    const roster = buildRoster(files, [...lessons, ...builtIn, ...drafts, ...releasedLessons]);
-    return { files, lessons, unread: [...before.unread, ...problems], roster };
+    const roster = buildRoster(files, [...lessons, ...builtIn, ...drafts.versions, ...releasedLessons]);
+    roster.problems.push(...drafts.problems);
+    return { files, lessons, gradedWith, unread: [...before.unread, ...problems], roster };
   });
   void verifyAll({ withExercises: false });
 }

@@ -3,7 +3,7 @@ import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { type Lesson, type Step, stepIdOf } from '../../../../teaching/lessons/lesson.ts';
 import { hashTask, hasTask, type LessonIdentity, lessonIdOf, questionIdOf } from '../../store/identity.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
-import { findAnswer, fitSteps, type StepWork } from '../../store/work.ts';
+import { findAnswer, fitSteps, listAnswers, type StepWork } from '../../store/work.ts';
 
 export type Version = LessonIdentity & { lesson: Lesson };
 
@@ -13,7 +13,7 @@ export interface Mark {
   prediction?: {
     answer?: number;
     isCorrect: boolean;
-    /** The answer is to a question that has since been replaced. */
+    /** The question or the chosen option has since been replaced. */
     isReplaced: boolean;
   };
   task?: {
@@ -40,25 +40,19 @@ export function createMarker(
     })),
   );
 
-  /** The newest question that was answered counts. Its newest version has the key, so a correction regrades everyone. */
+  /** The newest version that has the chosen option holds the key, so a correction regrades everyone. */
   function markPrediction(present: (typeof known)[number], work: StepWork): Mark['prediction'] {
-    const { question, answer, otherAnswers } = work;
-    const answers = new Map(Object.entries(otherAnswers ?? {}));
-    if (question !== undefined && answer !== undefined) answers.set(question, answer);
+    const answers = listAnswers(work);
     if (answers.size === 0)
-      return question === undefined ? undefined : { isCorrect: false, isReplaced: false };
-    const ofStep = known.filter(({ id }) => id === present.id);
-    const newest = ofStep.find((one) => one.question !== undefined && answers.has(one.question));
-    const prediction = newest?.step.prediction;
-    if (!prediction) return undefined;
-    const given =
-      newest.question === question ? findAnswer(work, prediction) : answers.get(newest.question ?? '');
-    if (given === undefined) return undefined;
-    return {
-      answer: given,
-      isCorrect: given === prediction.answer,
-      isReplaced: newest.question !== present.question,
-    };
+      return work.question === undefined ? undefined : { isCorrect: false, isReplaced: false };
+    for (const { id, question = '', step } of known) {
+      const { prediction } = step;
+      if (id !== present.id || !prediction) continue;
+      const answer = findAnswer(answers.get(question) ?? {}, prediction);
+      if (answer !== undefined)
+        return { answer, isCorrect: answer === prediction.answer, isReplaced: step !== present.step };
+    }
+    return undefined;
   }
 
   /** Loading a lesson may migrate its scenarios, so a file from another model revision need not match them. */
