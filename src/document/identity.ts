@@ -15,7 +15,7 @@ const isIdentified = ({ design, colour, own }: PinnedRun): boolean =>
 
 /** The id for a run that no author has given one. It must not depend on the view, whose `selected` names it. */
 function findFreeId({ aside = [] }: PlaygroundDocument, runs: readonly PinnedRun[]): string {
-  const taken = [...runs, ...aside].map(({ design }) => design);
+  const taken = [...runs, ...aside].flatMap(({ design, keptFrom }) => [design, keptFrom]);
   let number = 1;
   while (taken.includes(`run ${number}`)) number += 1;
   return `run ${number}`;

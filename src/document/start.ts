@@ -7,7 +7,7 @@ import { originalOf } from './links/exampleLink.ts';
 import { demoFamilies } from '../engine/contract/demo.ts';
 import { programsOf } from '../engine/contract/program.ts';
 import { type Scenario, several, single } from '../engine/contract/scenario.ts';
-import { designOf } from './designs.ts';
+import { designOf, locateOrigin } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
 import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
 import { defaultCharts, hasSteps, mainFamilyOf } from './presentation.ts';
@@ -23,9 +23,9 @@ const withoutActions = ({ scenario, commands }: RunSpec): RunSpec => ({
 const openingOf = (document: PlaygroundDocument): Start =>
   document.start ?? withoutActions(designOf(document, document) ?? originalOf(document) ?? document);
 
-/** The run that the visitor kept last. */
-export const findKeptStart = ({ pinned }: PlaygroundDocument): PinnedRun | undefined =>
-  pinned.findLast(({ linked, isGiven }) => !linked && !isGiven);
+/** The snapshot of the current run that the visitor kept last. */
+export const findKeptStart = (document: PlaygroundDocument): PinnedRun | undefined =>
+  document.pinned.findLast((run) => !run.linked && !run.isGiven && locateOrigin(document, run) === 0);
 
 /** The run that was kept last, or else the current run as its document opened. */
 export const startOf = (document: PlaygroundDocument): Scenario =>

@@ -65,9 +65,9 @@ export function stateMetric(
   { moment, isJudged, sizes, roles }: Basis,
 ): string {
   // The panes show the present run beside the kept one.
-  const kept = roles.lastIndexOf('kept');
-  const pair = [0, kept].map((run) => ({ ...runs[run], role: roles[run] }));
+  const [present, kept] = [roles.indexOf('present'), roles.lastIndexOf('kept')];
+  const pair = [present, kept].map((run) => ({ ...runs[run], role: roles[run] }));
   const figures = wordFigures(metric, kept > 0 ? pair : runs, isJudged);
   const result = moment ? `At ${moment}, ${figures}.` : `${capitalize(figures)}.`;
-  return kept > 0 ? result + wordSizes(sizes[0], sizes[kept]) : result;
+  return kept > 0 ? result + wordSizes(sizes[present], sizes[kept]) : result;
 }

@@ -28,6 +28,7 @@ import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { headingOf } from '../../../src/document/presentation.ts';
 import { locateSelected } from '../../../src/document/selectedRun.ts';
+import { startOf } from '../../../src/document/start.ts';
 import type { Remedy } from '../../../src/findings/why/remedies.ts';
 import type { TrialSetup } from '../../../src/findings/why/trials.ts';
 import { partial } from '../../helpers/partial.ts';
@@ -92,6 +93,26 @@ it('leaves a design its own value when a point of its level line is clicked', as
 });
 
 describe('a run that is shown alone', () => {
+  it('is the one that is kept, and the one that goes back', async () => {
+    const { controller, settle, readAll, move } = await openExample('gossip');
+    const [limit] = readAll('network.bandwidth');
+    showAlone(controller, 1);
+    keepRun(controller);
+    await move('network.bandwidth', 1e6);
+    const { document } = loadLink(encodeLink(controller.state.document));
+    expect(lineupOf(catalog, document)).toMatchObject({
+      labels: ['Gossip', 'Broadcast', 'Kept broadcast'],
+      roles: ['design', 'present', 'kept'],
+    });
+    expect(startOf(document).protocol.id).toBe('gossip');
+    await chooseOwnModule(controller, 1, 'protocol', 'flooding');
+    await goBackTo(controller, 2);
+    await settle();
+    const protocols = runsOf(controller.state.document).map(({ scenario }) => scenario.protocol.id);
+    expect(protocols).toEqual(['gossip', 'broadcast', 'broadcast']);
+    expect(readAll('network.bandwidth')).toEqual([limit, limit, limit]);
+  });
+
   it('makes room for what Try changes', async () => {
     const { controller } = await openExample('gossip');
     showAlone(controller, 1);

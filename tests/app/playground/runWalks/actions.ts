@@ -15,7 +15,7 @@ import { partitionFrom, withAgentName } from '../../../../src/app/session/generi
 import { offerChoices } from '../../../../src/document/choices.ts';
 import { explainUnranked } from '../../../../src/document/compareNotes.ts';
 import { locateOption, runWithOption } from '../../../../src/document/comparison.ts';
-import { runsOf } from '../../../../src/document/designs.ts';
+import { locateOrigin, runsOf } from '../../../../src/document/designs.ts';
 import { encodeLink } from '../../../../src/document/links/link.ts';
 import { loadLink } from '../../../../src/document/links/load.ts';
 import { findKnob, tunedId, worksAlone } from '../../../../src/document/options.ts';
@@ -167,8 +167,11 @@ export const actions = {
     if (run === undefined) return;
     const { label } = walk.screen.runs[run];
     const { scenario, commands } = walk.document.pinned[run - 1];
+    const origin = Math.max(0, locateOrigin(walk.document, walk.document.pinned[run - 1]));
     await walk.perform(`go back to ${label}`, () => goBackTo(walk.controller, run));
-    expect(listDifferences(walk.document.scenario, withLiveValues(scenario, commands))).toEqual([]);
+    expect(
+      listDifferences(runsOf(walk.document)[origin].scenario, withLiveValues(scenario, commands)),
+    ).toEqual([]);
   },
   edit: (walk: Walk) => select(walk, selectRun),
   showAlone: (walk: Walk) => select(walk, showAlone),
