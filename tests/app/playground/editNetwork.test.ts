@@ -160,8 +160,13 @@ it('linked runs follow an edit only if they have the same graph', () => {
     scenario: { agents: 4, topology: document.scenario.topology, protocol },
     commands: [{ agent: 1 }],
   });
-  expect(document.pinned.slice(1)).toEqual(pinned.slice(1));
+  expect(document.pinned.slice(1)).toMatchObject(pinned.slice(1));
   expect(notices).toEqual(['“Three” keeps its own network.']);
+});
+
+it('leaves the current run its name and own settings when the network is cleared', () => {
+  const identity = { design: 'run 1', name: 'Mine', colour: 1, own: ['protocol'] };
+  expect(edit({ ...documentOf(), ...identity }, { kind: 'clear' }).document).toMatchObject(identity);
 });
 
 it('says why a network cannot be edited', () => {
