@@ -1,5 +1,5 @@
 /** The headline of any comparison: who wins where, and what more agents do. It gives no cause. */
-import { cross } from 'd3';
+import { cross, mean } from 'd3';
 import { type DesignResult, plainText, say, type Wording } from '../../content/examples/finding.ts';
 import { gains } from '../../content/examples/lines.ts';
 import { meanAt, outcomesAt } from '../curves/reading.ts';
@@ -38,12 +38,15 @@ export interface GeneralHeadline {
 function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
   const sign = rules.better === 'more' ? -1 : 1;
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
+  // In a tie, the visitor's design comes first, and the other sizes decide among the rest.
+  const overallOf = (design: Design): number =>
+    design === designs[0] ? -Infinity : sign * (mean(design.points, (point) => point.mean) ?? 0);
   return (asked ?? designs)
     .filter(({ ignoresLies, unranked }) => !ignoresLies && !unranked)
     .filter((design) =>
       asked ? !lackAt(design, at) && design.points.length > 0 : meanAt(design, at) !== undefined,
     )
-    .toSorted((a, b) => scoreOf(a) - scoreOf(b));
+    .toSorted((a, b) => scoreOf(a) - scoreOf(b) || overallOf(a) - overallOf(b));
 }
 
 /** The ticked design and the visitor's. The best of the others take the place of either, if it does not compete. */

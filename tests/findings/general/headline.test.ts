@@ -246,6 +246,11 @@ describe('a line that clearly goes against its trend', () => {
   });
 });
 
+it('finds the best rival at the other sizes, where all designs are equal at the visitor’s', () => {
+  const lines = [lineOf('A', [5, 6, 7]), lineOf('B', [5, 6, 7]), lineOf('C', [5, 12, 20])];
+  expect(headlineOf(throughput, lines, { at: 1 })).toMatch(/^C beats A from 2 agents on/);
+});
+
 describe('a ticked design', () => {
   const [grid, ring, star] = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
 
