@@ -21,5 +21,5 @@ export function explainUnrankedRun(setup: ScalingSetup, variant: PlannedVariant)
     explainUnranked(catalog, { path, scenario: one, measure: measure.id }, present),
   );
   // A stored link to a list that ranks nothing keeps the headline that it had.
-  return ofPresent ? undefined : reason;
+  return reason === ofPresent ? undefined : reason;
 }
