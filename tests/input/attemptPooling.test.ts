@@ -15,6 +15,14 @@ describe('a column under an unknown name', () => {
     expect(said).toBe('Attempts that differ in "stack" were kept apart. group: none');
   });
 
+  it('separates systems if one was tried on only some of the tasks, with the same repeats', () => {
+    const pairs = ['q1', 'q2', 'q3', 'q4', 'q5'].flatMap((task, i) =>
+      i < 3 ? [`red,${task}`, `blue,${task}`] : [`red,${task}`],
+    );
+    const lines = pairs.flatMap((pair) => [`${pair},1`, `${pair},0`]);
+    expect(read(csv('stack,task,correct', lines)).models).toEqual(['red', 'blue']);
+  });
+
   const partial = ['q1,red,1', 'q1,blue,0', 'q2,red,1', 'q2,green,1', 'q3,red,0', 'q3,red,1'];
 
   it('is named with its option if it tells only some attempts apart', () => {

@@ -126,6 +126,8 @@ function identifiesRuns(finder: ColumnFinder, column: number): boolean {
  */
 function isCrossed(values: Levels, tasks: Levels): boolean {
   const pairs = combine(tasks, values);
+  // A setting that was tried on only some tasks, as when its run was interrupted, still has its planned repeats.
+  if (pairs.count >= MIN_CROSSED_TASKS * values.count && isBalanced(pairs, { minRows: 2 })) return true;
   if (tasks.count < MIN_CROSSED_TASKS || pairs.count < MIN_CROSSED_SHARE * tasks.count * values.count)
     return false;
   return determinesRowCount(values, pairs) || determinesRowCount(tasks, pairs);

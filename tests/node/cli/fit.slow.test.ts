@@ -111,6 +111,12 @@ it('refuses more groups than it fits, instead of pooling them as repeats', () =>
   expect(fit(path, { design: 'lock7' }).points).toBe(3);
 });
 
+it('refuses groups of two sizes each, instead of pooling them as repeats', () => {
+  const rows = ['1,mutex,100', '8,mutex,210', '1,sharded,100', '4,sharded,380', '1,spin,90', '2,spin,120'];
+  const path = file('short.csv', ['threads,lock,throughput', ...rows].join('\n'));
+  expect(() => fit(path)).toThrow(/too few points.*3 groups by lock.*--group none/s);
+});
+
 it('names the cells that were left out when too few sizes remain', () => {
   const path = file('gaps.csv', 'n,seconds\n1,9\n2,5\n4,timeout\n');
   expect(() => fit(path)).toThrow(/2 different sizes[^]*Line 4, seconds: "timeout"/);
