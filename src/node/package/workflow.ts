@@ -117,7 +117,7 @@ function resolveSettings(learned: LearnedWorkflow, overrides: Overrides) {
   return { ...asRecorded, ...Object.fromEntries(withValue) };
 }
 
-/** Like `learnWorkflow`, with the saved file that also holds the recorded runs. */
+/** Like `learnWorkflow`, with the saved file that also holds the recorded runs, and whether to trust its simulation. */
 export function learnWithDocument(
   { traces }: TraceSet,
   requested: WorkflowSettings,
@@ -159,7 +159,7 @@ export function learnWithDocument(
       ...nodePrices.warnings,
     ],
   };
-  return { report, document };
+  return { report, document, isReliable: !missesTime && !learned.missesTokens };
 }
 
 /**

@@ -1,4 +1,4 @@
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, it } from 'vitest';
 import { loadText } from '../../../src/document/links/load.ts';
@@ -40,6 +40,16 @@ it('saves over its own file, but over no other', async () => {
     expect(await save(path)).toMatchObject({ code: 2, error: expect.stringContaining('did not write') });
     expect(readFileSync(path, 'utf8')).toBe(before);
   }
+}, 60_000);
+
+it('saves no workflow whose time it withholds', async () => {
+  const narrow = repeat(20, [[{ node: 'work', copies: 2 }], ['list']]);
+  const wide = repeat(20, [[{ node: 'work', copies: 4 }], [{ node: 'sort', seconds: 9 }]]);
+  const twoSystems = createTempFile('two.jsonl', graphRunsText([...narrow, ...wide]));
+  const file = join(dirname(runs), 'unreliable.json');
+  const result = await murmuration('trace', twoSystems, '--workflow', file);
+  expect(result).toMatchObject({ code: 2, error: expect.stringContaining('not saved') });
+  expect(existsSync(file)).toBe(false);
 }, 60_000);
 
 it('replays an input of one run', async () => {

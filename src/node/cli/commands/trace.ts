@@ -147,16 +147,20 @@ async function learn(traces: TraceSet, { predict, workflow, price }: TraceOption
     refuseForeignFile('--workflow', workflow, (json) => isObject(json) && json.writtenBy === WORKFLOW_WRITER);
   const { learnWithDocument } = await import('../../package/workflow.ts');
   const prices = { prices: price?.get(ALL_MODELS), modelPrices: price };
-  const { report, document } = withContext(predict ? '--predict' : '--workflow', () =>
+  const { report, document, isReliable } = withContext(predict ? '--predict' : '--workflow', () =>
     learnWithDocument(traces, predict ?? {}, prices),
   );
   for (const warning of report.warnings) printWarning(warning);
-  if (workflow !== undefined)
-    await writeFile(workflow, encodeFile(document, WORKFLOW_WRITER)).catch((error: NodeJS.ErrnoException) => {
-      throw new RangeError(
-        `--workflow ${workflow}: ${error.code === 'ENOENT' ? 'no such folder' : error.message}`,
-      );
-    });
+  if (workflow === undefined) return report;
+  if (!isReliable)
+    throw new RangeError(
+      `--workflow ${workflow}: not saved, because its simulation would give wrong times or tokens; a warning above names the cause`,
+    );
+  await writeFile(workflow, encodeFile(document, WORKFLOW_WRITER)).catch((error: NodeJS.ErrnoException) => {
+    throw new RangeError(
+      `--workflow ${workflow}: ${error.code === 'ENOENT' ? 'no such folder' : error.message}`,
+    );
+  });
   return report;
 }
 
