@@ -41,7 +41,8 @@ const formatFigure = (figure: Figure | undefined): string => {
 
 /** Updates a stored table with new rows. Other cases keep their results and get their current text. */
 function mergeRows(file: string, cases: readonly Case[], rows: readonly Row[]): Row[] {
-  const before = existsSync(file) ? (JSON.parse(readFileSync(file, 'utf8')) as Row[]) : [];
+  const stored = existsSync(file) ? readFileSync(file, 'utf8') : '';
+  const before = stored ? (JSON.parse(stored) as Row[]) : [];
   const latest = new Map([...before, ...rows].map((row) => [row.id, row]));
   return cases.flatMap((one) => {
     const row = latest.get(one.id);
