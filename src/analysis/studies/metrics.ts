@@ -4,7 +4,7 @@ import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Environment } from '../../engine/contract/environment.ts';
 import { describeMetric } from '../../engine/contract/metric.ts';
 import type { Module } from '../../engine/contract/module.ts';
-import { type MetricReader, metricReaders } from '../../engine/kernel/outcome.ts';
+import { metricReaders } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { metrics } from '../../engine/modules/metrics/index.ts';
 import { type Choice, type Scenario, several, single } from '../../engine/contract/scenario.ts';
@@ -61,22 +61,6 @@ export function resolveMetricId(name: string, all: readonly string[]): string {
 /** Whether a full or short metric id exists. */
 export const hasMetric = (name: string, all: readonly string[]): boolean =>
   all.some((one) => one === name || one.endsWith(`.${name}`));
-
-/** The values of `Row.ended` for a run that did its work, or reached the threshold that the study asked for. */
-export const FINISHED = ['done', 'converged', 'agreed', 'reached'];
-
-function isUnfinished({ source }: MetricReader, ended: string): boolean {
-  if (!source) return false;
-  const { metric, layer } = source;
-  if (metric.isStillCounting?.(layer.state, layer.host)) return true;
-  return !FINISHED.includes(ended) && metric.isTimeToFinish?.(layer.values) === true;
-}
-
-/** The metrics of a stopped run that hold only a time or a count so far, which must not pass for a result. */
-export const listUnfinished = (world: World, ended: string): string[] =>
-  metricReaders(world)
-    .filter((reader) => isUnfinished(reader, ended))
-    .map(({ info }) => info.id);
 
 /** Reads metrics by the names given. A metric that is missing, has no value yet or is `withheld` is NaN. */
 export function* readMetrics(

@@ -96,6 +96,8 @@ export interface MetricSeries {
   seconds: number;
   /** True if the run ended by itself, so that extending it adds nothing. */
   finished: boolean;
+  /** The metrics whose last value is only a time or a count so far, because what they wait for has not happened. */
+  unfinished?: readonly string[];
   /** The events and steps simulated, if it was computed ahead. It is the same on every machine. */
   work?: number;
 }

@@ -67,6 +67,22 @@ export function metricReaders(world: World): MetricReader[] {
   ];
 }
 
+/** How a run ends if it did its work, or reached the threshold that a study asked for. */
+export const FINISHED = ['done', 'converged', 'agreed', 'reached'];
+
+function isUnfinished({ source }: MetricReader, ended: string): boolean {
+  if (!source) return false;
+  const { metric, layer } = source;
+  if (metric.isStillCounting?.(layer.state, layer.host)) return true;
+  return !FINISHED.includes(ended) && metric.isTimeToFinish?.(layer.values) === true;
+}
+
+/** The metrics of a stopped run that hold only a time or a count so far, which must not pass for a result. */
+export const listUnfinished = (world: World, ended: string): string[] =>
+  metricReaders(world)
+    .filter((reader) => isUnfinished(reader, ended))
+    .map(({ info }) => info.id);
+
 /** The current value of every metric, by full id. */
 export const metricValues = (world: World): Record<FullName, number> =>
   Object.fromEntries(metricReaders(world).map(({ info, read }) => [info.id, atOnce(read())]));

@@ -2,6 +2,7 @@ import type { Command } from '../contract/command.ts';
 import type { Resumable } from '../contract/resumable.ts';
 import type { MetricSeries } from '../contract/session.ts';
 import { MetricSampler, toSeries } from '../kernel/recording/metricSampler.ts';
+import { listUnfinished, verdictOf } from '../kernel/outcome.ts';
 import type { Parts } from '../kernel/parts.ts';
 import { World } from '../kernel/world.ts';
 import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, type Timer } from './advance.ts';
@@ -52,6 +53,7 @@ export class MetricRun {
       series,
       seconds: world.now,
       finished: isFinished(),
+      unfinished: listUnfinished(world, verdictOf(world).state),
       work: world.handled,
     };
   }

@@ -2,18 +2,13 @@
  * A table from before release 0.15 holds the values so far of a run that stopped early, where today's has none. They
  * must not pass for results.
  */
-import {
-  FINISHED,
-  hasMetric,
-  resolveMetricId,
-  studyMetricsOf,
-  termsOf,
-} from '../../analysis/studies/metrics.ts';
+import { hasMetric, resolveMetricId, studyMetricsOf, termsOf } from '../../analysis/studies/metrics.ts';
 import { scenarioOf } from '../../analysis/studies/plan.ts';
 import { type Cell, namesFor, type Row, type Study } from '../../analysis/studies/study.ts';
 import { migrateScenario } from '../../document/links/migrations/index.ts';
 import type { catalog } from '../../engine/catalog.ts';
 import type { Module } from '../../engine/contract/module.ts';
+import { FINISHED } from '../../engine/kernel/outcome.ts';
 import { type Choice, type Scenario, single } from '../../engine/contract/scenario.ts';
 import { resolveModule } from '../../engine/programs.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';

@@ -7,6 +7,8 @@ import {
 } from '../../../src/app/playground/picture/paneFigure.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
+import { describeMetric } from '../../../src/engine/contract/metric.ts';
+import { stepsToLearn } from '../../../src/engine/modules/environments/rl/bandit/convergence.ts';
 import { takeSnapshot } from '../../../src/findings/runs/snapshot.ts';
 
 const metric = { id: 'environment.missed', label: 'Requests missed', unit: '%', help: '' };
@@ -85,4 +87,11 @@ it.each([
   [0.0012, '', '0.0012'],
 ])('writes the figure %d%s as %s', (value, unit, text) => {
   expect(formatFigure(value, unit)).toBe(text);
+});
+
+it('says “so far” of the steps that agents have spent learning', () => {
+  const steps = { ...describeMetric(stepsToLearn), id: 'environment.stepsToLearn' };
+  const seeds = [{ metrics: [steps], series: level, seconds: 4, finished: false }];
+  const snapshot = takeSnapshot({ document: card, runs: [{ seeds }], time: 4, horizon: 20 }, new Map());
+  expect(describePaneFigure(snapshot, 0, steps).measure).toBe('steps spent learning so far');
 });

@@ -27,6 +27,17 @@ it.each(['learning', 'microservices', 'consensus', 'robustness'])(
   },
 );
 
+it('takes the steps of agents that are still learning for a lower bound only', async () => {
+  const step = challengeOf('learning');
+  const steps: Goal = { label: 'Steps', kind: 'metric', id: 'environment.stepsToKnow' };
+  const goals = [
+    { ...steps, atMost: 1e6 },
+    { ...steps, atLeast: 1 },
+  ];
+  const result = await check({ ...step, challenge: { ...step.challenge, seconds: 2, goals } });
+  expect(result.goals.map(({ isMet }) => isMet)).toEqual([false, true]);
+});
+
 it('keeps the faults of a step after Reset, without counting them as actions', () => {
   const attempt = attemptOf({ scenario, commands: crash(2, 0) }, { scenario, commands: crash(1, 3) });
   expect(attempt.commands).toEqual([...crash(1, 3), ...crash(2, 0)]);

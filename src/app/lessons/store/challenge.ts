@@ -95,10 +95,12 @@ export async function checkChallenge(
     const snapshot = snapshots.get(time);
     return (snapshot && seriesOf(snapshot, id)?.values.at(-1)) ?? Number.NaN;
   }
-  function measure({ kind, id, since }: Goal): number {
+  function measure({ kind, id, since, atMost }: Goal): number {
     if (kind === 'action') return attempt.actions.filter((action) => action.do === id).length;
     if (kind === 'parameter')
       return Number(findParameter(catalog, withLiveValues(attempt.scenario, attempt.commands), id)?.value);
+    // A count so far is only a lower bound of the result, so it cannot show that an upper bound holds.
+    if (atMost !== undefined && snapshots.get(seconds)?.unfinished?.includes(id)) return Number.NaN;
     return metricAt(id, seconds) - (since === undefined ? 0 : metricAt(id, since));
   }
 
