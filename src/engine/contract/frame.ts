@@ -79,6 +79,8 @@ export interface MetricInfo {
   axisNoun?: string;
   /** Marks a running total, which charts can also show as a rate. */
   cumulative?: boolean;
+  /** Marks a count that runs until a goal is reached. It is set for a metric that has `isStillCounting`. */
+  countsToGoal?: boolean;
   /**
    * Marks a mean or rate since time 0 that has no trailing window, as when its numerator lags its denominator.
    * Charts label it "since start".

@@ -44,11 +44,15 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
     percentile: _percentile,
     intermittent: _intermittent,
     isTimeToFinish: _isTimeToFinish,
-    isStillCounting: _isStillCounting,
+    isStillCounting,
     regressionLabel,
     ...info
   } = declared;
-  return isRegression && regressionLabel ? { ...info, label: regressionLabel } : info;
+  return {
+    ...info,
+    ...(isRegression && regressionLabel && { label: regressionLabel }),
+    ...(isStillCounting && { countsToGoal: true }),
+  };
 }
 
 /** The counters that every simulation has. */

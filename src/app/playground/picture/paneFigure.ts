@@ -58,9 +58,7 @@ function namePeriod(
     const isRate = metric.id.startsWith(RATE_PREFIX);
     const isTotal = metric.cumulative || (metric.id === mainFigureOf(document) && metric.unit !== '%');
     if (isRate || hasBefore) return 'now';
-    // A count such as "Steps spent learning" keeps running until its goal is reached.
-    const countsToGoal = metric.label.endsWith(' spent learning');
-    if (isTotal || countsToGoal) return 'so far';
+    if (isTotal || metric.countsToGoal) return 'so far';
     // A duration may be long over, like the time without a leader.
     return metric.unit === 's' || metric.unit === 'min' ? '' : 'now';
   }

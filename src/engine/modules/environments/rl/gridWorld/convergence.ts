@@ -91,6 +91,7 @@ export const convergenceMetrics: readonly Metric<Returns & { convergence: Conver
     {
       id: 'walksToKnow',
       label: 'Episodes spent learning',
+      short: 'Episodes',
       unit: '',
       help: 'Mean episodes per agent until three consecutive episodes are within 1.5 times the shortest path. A run has no result until every agent has got there.',
       better: 'less',
