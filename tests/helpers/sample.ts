@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-export type Subject = 'module' | 'example' | 'question' | 'lesson';
+export type Subject = 'module' | 'example' | 'lesson';
 
 /** What differs from the last full run among the subjects of one kind, by id. */
 export interface Changes {
@@ -73,11 +73,11 @@ export function sampled<T>(
   return list.filter((item) => chosen.has(item));
 }
 
-/** `sampled` for a list of modules, examples, questions or lessons themselves. */
+/** `sampled` for a list of modules, examples or lessons themselves. */
 export const sampledById = <T extends { id: string }>(
   list: readonly T[],
   oneIn: number,
-  subject: Subject,
+  subject?: Subject,
 ): readonly T[] => sampled(list, ({ id }) => id, oneIn, subject);
 
 /** The number of trials to run: `inFullRun` with `MURMURATION_SAMPLE=all`, otherwise `byDefault`. */

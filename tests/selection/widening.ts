@@ -2,7 +2,6 @@
 import { posix } from 'node:path';
 import { examples } from '../../src/content/examples/index.ts';
 import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
-import { questions } from '../../src/content/questions/index.ts';
 import { everyEntry } from '../helpers/catalogEntries.ts';
 import type { Changes, Subject } from '../helpers/sample.ts';
 import { filesMatching, filesUnder, read } from '../helpers/source.ts';
@@ -18,7 +17,6 @@ const idsOf = (list: readonly { id: string }[]): string[] => list.map(({ id }) =
 export const subjects: Record<Subject, { folder: string; ids: readonly string[] }> = {
   module: { folder: 'src/engine/modules', ids: everyEntry.map(({ entry }) => entry.id) },
   example: { folder: 'src/content/examples', ids: idsOf(examples) },
-  question: { folder: 'src/content/questions', ids: idsOf(questions) },
   lesson: { folder: 'src/teaching/lessons/library', ids: idsOf(builtInLessons) },
 };
 
@@ -89,7 +87,6 @@ export function findWidening(commit: string): Widening {
   const changes = {
     module: describe('module', listNewResults('module', before, after)),
     example: describe('example', listNewResults('example', before, after)),
-    question: describe('question', []),
     lesson: describe('lesson', []),
   };
   changes.example.edits = { ...findExamplesUsing(changes.module.edits), ...changes.example.edits };

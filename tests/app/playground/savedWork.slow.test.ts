@@ -84,7 +84,7 @@ describe('saved and dropped again', () => {
 
   it('Your system is the same', () => expectReopened(yourSystem));
 
-  it.each(sampledById(questions, 5, 'question'))('the question $id is the same', async ({ id, title }) => {
+  it.each(sampledById(questions, 5))('the question $id is the same', async ({ id, title }) => {
     await openLink(controller, id);
     expect(controller.state.document.scenario.title).toBe(title);
     await expectReopened(controller.state.document);

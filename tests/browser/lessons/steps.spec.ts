@@ -117,7 +117,7 @@ test('Raft’s panels and all questions fit a slide', async ({ app, page }) => {
   const pages = questions.flatMap(({ id, title }) =>
     ['run', 'curve'].map((view) => ({ title, link: `${id}?scale=${view}` })),
   );
-  const sample = sampled(pages, ({ link }) => link, 25, 'question');
+  const sample = sampled(pages, ({ link }) => link, 25);
   test.setTimeout(MS_PER_PAGE * (sample.length + 3));
   await page.setViewportSize(PROJECTOR);
   await app.openExample('raft');

@@ -42,7 +42,9 @@ describe.each(Object.keys(documents))('a link and a file of %s', (name) => {
 
   it('are saved again with their runs, their names, their view and the file’s display', () => {
     const { format: _format, version: _version, models: _models, ...kept } = saved;
-    expect(documentToJson(loadJson(saved).document)).toMatchObject(kept);
+    // A question's file becomes an ordinary document.
+    const { question: _question, ...view } = kept.view ?? {};
+    expect(documentToJson(loadJson(saved).document)).toMatchObject({ ...kept, view });
     // A link leaves out its example's display settings, and so gets the present ones.
     const { display: _display, ...linked } = kept;
     if (!question) expect(documentToJson(loadLink(link).document)).toMatchObject(linked);

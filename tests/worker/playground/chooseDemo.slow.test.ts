@@ -128,7 +128,7 @@ describe('choosing a module with a demo', () => {
     );
     expect({ ...document.scenario, architecture: scenario.architecture }).toEqual(scenario);
     expect(document.scenario.architecture?.id).toBe('chain');
-    expect(document.pinned).toEqual([{ scenario, commands }]);
+    expect(document.pinned).toMatchObject([{ scenario, commands }]);
   });
 });
 

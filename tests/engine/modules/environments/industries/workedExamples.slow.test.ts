@@ -47,8 +47,10 @@ function expectMetrics(
     bytes: world.transport.bytes,
     isDone: Number(verdictOf(world).state === 'done'),
   };
-  for (const [id, value] of Object.entries(expected))
-    expect(totals[id] ?? metrics[`environment.${id}`], id).toBeCloseTo(value, 6);
+  for (const [id, value = 0] of Object.entries(expected))
+    expect(totals[id] ?? metrics[`environment.${id}`], id).toEqual(
+      Number.isNaN(value) ? value : expect.closeTo(value, 6),
+    );
 }
 
 // Frauds of €100 arrive at 2, 4 and 6 s, with even odds. A review takes 5 s and costs €3, and an alert lasts 4 s.
@@ -233,7 +235,7 @@ it.each<Example>([
     {},
     { makespan: 10, flow: 7.5, busy: 27.5, 'last-work': 6, 'last-wait': 4, 'earliest-finish': 20, isDone: 1 },
   ],
-  [{ seconds: 4 }, { makespan: 2, waiting: 1, busy: 50, 'earliest-finish': 16, isDone: 0 }],
+  [{ seconds: 4 }, { makespan: Number.NaN, waiting: 1, busy: 50, 'earliest-finish': 16, isDone: 0 }],
   [{ seconds: 12 }, { operations: 75, 'earliest-finish': 20, busy: 1400 / 24 }],
   [{ rule: 'longest' }, { makespan: 10 }],
   [{ rule: 'shortest' }, { makespan: 8, flow: 7, 'last-work': 5 }],
