@@ -111,6 +111,19 @@ describe('the address', () => {
       ]);
     });
 
+    it('keep the name of an example’s own run, and take a change of the view for no new version', async () => {
+      await visit();
+      await controller.open(findShipped('playground?example=raft') ?? expect.unreachable(), { time: 0 });
+      renameRun(controller, 0, 'Mine');
+      await rest();
+      const { revision } = scenarioWork.list()[0].item;
+      controller.setView({ logScale: true });
+      await rest();
+      expect(scenarioWork.list()).toMatchObject([
+        { tag: undefined, item: { revision, body: { name: 'Mine', view: { logScale: true } } } },
+      ]);
+    });
+
     it('keep nothing of the document to which Undo returns from an import', async () => {
       await visit();
       await openFile(controller, new File(['source,target\na,b\nb,c'], 'three.csv'));

@@ -12,7 +12,7 @@ import {
 import { hasSteps, headingOf } from '../../../../document/presentation.ts';
 import { readProcess } from '../../../../engine/contract/processSteps.ts';
 import { showNotice } from '../../../common/store/notices.ts';
-import { findItem, newWorkId, type WorkSummary } from '../../../common/store/work/items.ts';
+import { findItem, newWorkId, type WorkSummary, writeItem } from '../../../common/store/work/items.ts';
 import { scenarioWork } from '../../files/store/scenarioWork.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { PlaygroundState } from '../../store/state.ts';
@@ -20,10 +20,12 @@ import type { PlaygroundState } from '../../store/state.ts';
 const MAX_DETAIL_LENGTH = 120;
 
 /** What the user can make of a document, as opposed to how they look at it. */
-const substanceOf = ({ scenario, commands, pinned, view }: PlaygroundDocument): unknown[] => [
+const substanceOf = ({ scenario, commands, name, pinned, aside, view }: PlaygroundDocument): unknown[] => [
   scenario,
   commands,
+  name,
   pinned,
+  aside,
   view.title,
   view.about,
   view.measured,
@@ -36,7 +38,8 @@ function hasSameSubstance(a: PlaygroundDocument, b: PlaygroundDocument): boolean
 }
 
 /** What was typed, drawn or imported, as opposed to set with a slider, a menu or a switch. */
-function listOwnContent(catalog: Catalog, { scenario, commands, view }: PlaygroundDocument): unknown[] {
+function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown[] {
+  const { scenario, commands, pinned, view } = document;
   const values = modulesOf(catalog, withLiveValues(scenario, commands))
     .flatMap(parametersOf)
     .filter(
@@ -44,8 +47,16 @@ function listOwnContent(catalog: Catalog, { scenario, commands, view }: Playgrou
     )
     .map(({ value }) => value);
   const drawing = commands.filter((command) => command.do === 'place');
-  return [...values, ...drawing, view.title, view.about, view.measured].filter((one) => one !== undefined);
+  const names = [document, ...pinned].map(({ name }) => name);
+  return [...values, ...drawing, ...names, view.title, view.about, view.measured].filter(
+    (one) => one !== undefined,
+  );
 }
+
+const linkToItem = (id: string): Strand['item'] => ({
+  id,
+  revision: findItem('scenario', id)?.revision ?? 0,
+});
 
 function summarize({ catalog, document }: PlaygroundState, { opened, chosen, file }: Strand): WorkSummary {
   const { title } = headingOf(catalog, document);
@@ -109,8 +120,7 @@ export class WorkKeeper {
 
   /** Says that the document which has just been opened is that of an item. */
   continueItem(id: string): void {
-    const revision = findItem('scenario', id)?.revision ?? 0;
-    this.continueStrand({ ...startStrand(this.controller.state), item: { id, revision } });
+    this.continueStrand({ ...startStrand(this.controller.state), item: linkToItem(id) });
   }
 
   /** Saves what has changed. With `needsItem`, an unedited document is saved too. Returns whether it has saved. */
@@ -121,8 +131,9 @@ export class WorkKeeper {
     const isNew = !strand.item && (needsItem || strand.file !== undefined);
     if (document === strand.document && !isNew) return false;
     const own = stored && !stored.deletedAt && stored.revision === strand.item?.revision ? stored : undefined;
-    // A change of the view alone makes neither an item nor a copy.
-    if (!own && !isNew && hasSameSubstance(document, strand.document)) return false;
+    // A change of the view alone makes no item, no copy and no new revision.
+    const isEdit = isNew || !hasSameSubstance(document, strand.document);
+    if (!own && !isEdit) return false;
     if (stored && !own && !stored.deletedAt)
       showNotice({
         id: 'work-copy',
@@ -132,8 +143,10 @@ export class WorkKeeper {
     const summary = summarize(state, strand);
     // The name of an imported file is known only until a reload.
     summary.detail ??= stored?.detail;
-    scenarioWork.save(id, documentToJson(omitDefaultDisplay(document)), summary);
-    Object.assign(strand, { document, item: { id, revision: (own?.revision ?? 0) + 1 } });
+    const body = documentToJson(omitDefaultDisplay(document));
+    if (own && !isEdit) void writeItem({ ...own, ...summary, body });
+    else scenarioWork.save(id, body, summary);
+    Object.assign(strand, { document, item: linkToItem(id) });
     return true;
   }
 }
