@@ -113,6 +113,44 @@ it('says once that it cannot save, and offers the latest text as a file', async 
   expect([notices(), hasUnstoredWork()]).toEqual([[], false]);
 });
 
+it('stores what was refused when the page closes, if there is room again', async () => {
+  const { work, hasUnstoredWork } = await load();
+  withFullStorage(() => work.save('a', draft('one')));
+  window.dispatchEvent(new Event('beforeunload'));
+  expect([hasUnstoredWork(), (await load()).sourceOf('a')]).toEqual([false, 'one']);
+});
+
+it('keeps both versions if another tab saves an item that was refused here', async () => {
+  const { work, hasUnstoredWork } = await load();
+  withFullStorage(() => work.save('a', draft('mine')));
+  saveInOtherTab('program', 'a', draft('theirs'));
+  const sources = [...(await load()).work.store.getState().values()].map(({ source }) => source);
+  expect([hasUnstoredWork(), sources.toSorted()]).toEqual([false, ['mine', 'theirs']]);
+});
+
+it('lists progress only once something has been answered', async () => {
+  const { itemStore } = await load();
+  const { listWork } = await import('../../../src/app/shell/work/store/rows.ts');
+  const { progressWork } = await import('../../../src/app/lessons/store/storedProgress.ts');
+  progressWork.save('watched', { step: 1, answers: {}, solved: {} });
+  progressWork.save('answered', { step: 1, answers: { 1: 0 }, solved: {} });
+  expect(listWork(itemStore.getState())).toMatchObject([{ item: { id: 'answered' } }]);
+});
+
+it('keeps an exercise’s draft when the editor has been filled with another program', async () => {
+  const { work, sourceOf } = await load();
+  const { EditorText } = await import('../../../src/app/playground/code/store/editorText.ts');
+  const { findEarlierSource } = await import('../../../src/app/playground/code/store/drafts.ts');
+  const state = { ...draft(''), draftId: '', exercise: {} };
+  const text = new EditorText({ getState: () => state, setState: (patch) => Object.assign(state, patch) });
+  work.save('a', draft('mine'));
+  text.load(draft('starter'), 'a');
+  text.rebaseDraft('starter');
+  expect(sourceOf('a')).toBe('mine');
+  text.edit('starter ');
+  expect([sourceOf('a'), findEarlierSource(work.store.getState(), 'a')]).toEqual(['starter ', 'mine']);
+});
+
 it('adopts a former record once, and keeps both if an earlier release writes it again', async () => {
   const former = 'murmuration.program-draft.a';
   const sourcesAfter = async (source: string) => {

@@ -59,10 +59,14 @@ export function deleteItem(item: WorkItem): void {
   void writeItem({ ...item, body, unreadable: undefined, deletedAt: Date.now() });
 }
 
+function retryUnsaved(): void {
+  for (const item of unsavedStore.getState().values()) void writeItem(item);
+}
+
 /** Erases deleted items for good, and uses their space for whatever could not be saved. */
 export function emptyDeleted(items: readonly WorkItem[]): void {
   for (const item of items) eraseItem(item).catch(showError);
-  for (const item of unsavedStore.getState().values()) void writeItem(item);
+  retryUnsaved();
 }
 
 let hasAskedToPersist = false;
@@ -131,7 +135,8 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     }
     const updatedAt = Date.now();
     const item = earlier ?? { kind, id, createdAt: updatedAt, revision: 0 };
-    void writeItem({ ...item, title, detail, tag, body, updatedAt, revision: item.revision + 1 });
+    const revision = Math.max(item.revision + 1, updatedAt);
+    void writeItem({ ...item, title, detail, tag, body, updatedAt, revision });
     if (tag !== 'minor') askToPersist();
   }
 
@@ -182,4 +187,8 @@ export const askBeforeUnload = (wouldDiscard: () => boolean): void =>
     if (wouldDiscard()) event.preventDefault();
   });
 
-askBeforeUnload(hasUnstoredWork);
+askBeforeUnload(() => {
+  // The storage may have room again.
+  retryUnsaved();
+  return hasUnstoredWork();
+});

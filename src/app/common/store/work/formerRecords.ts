@@ -26,7 +26,9 @@ const formerStores: readonly FormerStore[] = [
 ];
 
 async function adoptRecord(key: string, { prefix, kind, defaults }: FormerStore): Promise<void> {
-  const text = localStorage.getItem(key) ?? '';
+  const text = localStorage.getItem(key);
+  // Another tab has just adopted it.
+  if (text === null) return;
   const record = parseObject(text);
   // A record that is cut short keeps its text, and is listed as damaged.
   const body = record ? { ...defaults, ...record } : text;

@@ -32,7 +32,7 @@ export interface WorkItem extends WorkSummary {
   updatedAt: number;
   createdAt?: number;
   deletedAt?: number;
-  /** Counts the changes of the body. */
+  /** Grows with each edit. It follows the clock, so that the edits of two tabs get different numbers. */
   revision: number;
   /** Absent while it is only in IndexedDB. */
   body?: unknown;
@@ -166,9 +166,15 @@ export async function eraseItem(item: WorkItem): Promise<void> {
 }
 
 function followOtherTab(key: string): void {
-  // What the browser refused exists only in this tab.
-  if (!key.startsWith(PREFIX) || pendingKeys.has(key)) return;
+  if (!key.startsWith(PREFIX)) return;
   const item = readItem(key);
+  const refused = unsavedStore.getState().get(key);
+  // What the browser refused exists only in this tab. It becomes a copy, so that neither version replaces the other.
+  if (item && refused?.body !== undefined) {
+    void writeItem({ ...refused, id: newWorkId(), bodyKey: undefined });
+    setUnsaved(key, undefined);
+  }
+  if (pendingKeys.has(key)) return;
   if (item && awaitsBody(item)) void loadBody(item);
   else setItem(key, item);
 }

@@ -13,8 +13,6 @@ export class EditorText {
   private readonly store: TextStore;
   /** The source from which the draft's edits started, or which was last run. */
   private base = '';
-  /** True while the text came from `showWithoutSaving`, and so must not overwrite the draft. */
-  private isUnsaved = false;
 
   constructor(store: TextStore) {
     this.store = store;
@@ -27,15 +25,13 @@ export class EditorText {
 
   /** Fills the editor. Edits will be saved under `id`, which by default is a new one. */
   load({ family, source, base }: Omit<Draft, 'savedAt'>, id = newWorkId()): void {
-    this.isUnsaved = false;
     this.base = base;
     if (!this.store.getState().exercise && draftStore.getState().has(id)) rememberDraft(id, base);
     this.store.setState({ family, source, draftId: id, error: null });
   }
 
   edit(source: string): void {
-    const shown = this.store.getState().source;
-    if (this.isUnsaved) this.keepDraftUnless([shown, source]);
+    this.keepDraftUnless([this.store.getState().source, source]);
     this.write(source);
   }
 
@@ -46,7 +42,6 @@ export class EditorText {
 
   private write(source: string): void {
     this.store.setState({ source, error: null });
-    this.isUnsaved = false;
     this.save();
   }
 
@@ -58,13 +53,12 @@ export class EditorText {
 
   showWithoutSaving(source: string): void {
     this.store.setState({ source, error: null });
-    this.isUnsaved = true;
   }
 
   /** Makes a source that has started running the base of the draft, by which the draft is found after a reload. */
   rebaseDraft(source: string): void {
     this.base = source;
-    if (draftStore.getState().has(this.draftId) && !this.isUnsaved) this.save();
+    if (draftStore.getState().get(this.draftId)?.source === this.store.getState().source) this.save();
   }
 
   save(): void {
@@ -78,7 +72,6 @@ export class EditorText {
     const draft = drafts.get(this.draftId);
     if (!draft || draft === previous.get(this.draftId)) return;
     if (draft.source === this.store.getState().source) return;
-    this.isUnsaved = false;
     this.store.setState({ family: draft.family, source: draft.source, error: null });
   }
 }

@@ -12,10 +12,15 @@ const kindLabels = {
   progress: 'Lesson progress',
 };
 
+/** Progress in which nothing was answered or tried only marks the reader's place. */
+const isBookmark = ({ item, tag, isDamaged }: WorkRow): boolean =>
+  item.kind === 'progress' && tag === 'minor' && !isDamaged;
+
 /** The rows of all kinds, newest first. */
 export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
   [scenarioWork, programWork, lessonWork, progressWork]
     .flatMap((collection) => collection.list(items))
+    .filter((row) => !isBookmark(row))
     .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
 
 const labelOf = ({ kind, id }: WorkItem): string =>
