@@ -1,5 +1,6 @@
 /** The general headline's second sentence: what more agents do to one line, or to two. */
 import { extent, greatest } from 'd3';
+import { defaultMargin } from '../../analysis/statistics/relation.ts';
 import { describeRange, roughen } from '../../analysis/studies/scaling/findings.ts';
 import {
   type DesignPoint,
@@ -12,6 +13,7 @@ import { firstPoint, gains, lastPoint, pointAt, wholeFactor } from '../../conten
 import { formatRoughly } from '../../document/format.ts';
 import { marginOf, type Rules } from '../judge.ts';
 import { isMeasurePlural, nameMeasure, quote, wordMeasure } from '../phrases.ts';
+import { losesMuch } from '../shape.ts';
 import type { Design, Facts, Topic } from './facts.ts';
 import { formatBare, nameDesign, nameParameter, wordPlace } from './names.ts';
 
@@ -38,9 +40,19 @@ export function rangeOf({ points }: DesignResult): [number, number] {
   return [low, high];
 }
 
+/** A few points are much for a small percentage, so its range must also be small beside its values. */
 function isFlat(line: DesignResult, rules: Rules): boolean {
   const [low, high] = rangeOf(line);
-  return high - low <= 2 * marginOf(low, high, rules);
+  const margin = rules.margin ?? Math.min(marginOf(low, high, rules), defaultMargin(low, high));
+  return high - low <= 2 * margin;
+}
+
+/** Whether a gaining line is drawn with a peak, although its runs are too noisy to prove the fall. */
+function fallsBack(line: DesignResult, rules: Rules): boolean {
+  const best = rangeOf(line)[rules.better === 'more' ? 1 : 0];
+  const [first, last] = [firstPoint(line).mean, lastPoint(line).mean];
+  const loss = Math.abs(best - last);
+  return gains(line) && loss > marginOf(best, last, rules) && losesMuch(loss, Math.abs(best - first));
 }
 
 const moves = (line: DesignResult, rules: Rules): boolean =>
@@ -219,7 +231,10 @@ function wordLosses({ topic, rules }: Facts, lines: readonly DesignResult[], mea
     return say`${hurt} ${nameDesign(first)}${beyond(peak)}, and ${nameDesign(second)}${beyond(second.shape.peak)}`;
   if (peak !== undefined) return say`${hurt} both${beyond(peak)}`;
   const [less, more] = lines.toSorted((a, b) => measureMove(a, rules) - measureMove(b, rules));
-  const isUnequal = measureMove(more, rules) > ESPECIALLY * measureMove(less, rules);
+  // A line that lacks some sizes moves less for that reason alone.
+  const isUnequal =
+    more.points.length <= less.points.length &&
+    measureMove(more, rules) > ESPECIALLY * measureMove(less, rules);
   return say`${hurt} both${isUnequal && say`, especially ${nameDesign(more)}`}`;
 }
 
@@ -227,7 +242,7 @@ function wordLosses({ topic, rules }: Facts, lines: readonly DesignResult[], mea
 export function wordTrends(facts: Facts, lines: readonly DesignResult[]): Wording {
   const { topic, rules } = facts;
   if (lines.length > 1 && lines.every((line) => isFlat(line, rules))) return wordFlat(topic);
-  const moving = lines.filter((line) => moves(line, rules));
+  const moving = lines.filter((line) => moves(line, rules) && !fallsBack(line, rules));
   if (moving.length === 0) return [];
   const doublings = wordDoublings(facts, moving);
   if (doublings) return doublings;

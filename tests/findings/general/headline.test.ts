@@ -227,6 +227,18 @@ it.each<[Results, string]>([
   expect(textOf(fanout, { A: B.map(() => 80), B })).toBe(`A beats B when the fanout is ${ending}`);
 });
 
+it('does not say that more agents help a line whose end is drawn well below its best', () => {
+  const A = [47, 78, 86, [60, 92]];
+  expect(textOf(success, { A, B: [10, 20, 30, 40] })).toMatch(/\. More agents help B\.$/);
+});
+
+it('does not take a few points for little if the percentage is small', () => {
+  const harm: Measure = { ...success, label: 'Harm', better: 'less' };
+  const A = [5.3, 5.6, 8.4];
+  expect(textOf(harm, { A })).toBe('Going from 1 to 4 agents raises the harm from 5.3% to 8.4%.');
+  expect(textOf(harm, { A, B: [0.8, 0.8, 0.8] })).not.toContain('little difference');
+});
+
 describe('a line that clearly goes against its trend', () => {
   const storm = [8120, 9610, 11_800, 17_000, 3230, 3140, 3130];
 
@@ -281,9 +293,21 @@ describe('warnings', () => {
     expect(headlineOf(time, [unsafe, b])).toMatch(/^At 4 agents, safety is violated for A\. A beats B/);
   });
 
-  it('put a missing result first, and compare the other designs', () => {
+  it('compare the designs that have a result, and then name those that have none', () => {
     const lacking = lineOf('C', [1], { lacks: [{ at: 2, reason: 'nothing is decided' }] });
-    expect(headlineOf(time, [lacking, a, b])).toMatch(/^At 2 agents, nothing is decided for C\. A beats B/);
+    for (const asked of [undefined, [lacking, a]])
+      expect(headlineOf(time, [lacking, a, b], { asked })).toMatch(
+        /^A beats B .* At 2 agents, nothing is decided for C\.$/,
+      );
+  });
+
+  it('follow what the rest of a curve shows, if only some runs at the visitor’s size have no result', () => {
+    const lacks = [{ at: 4, reason: 'nothing is decided', isPartial: true }];
+    const lacking = lineOf('C', [20, 30], { lacks });
+    for (const asked of [undefined, [lacking, a]])
+      expect(headlineOf(time, [lacking, a], { at: 4, asked })).toBe(
+        'A beats C from 1 to 2 agents, by 10×. More agents slow down both. At 4 agents, nothing is decided in some runs for C.',
+      );
   });
 
   it('claim nothing beyond the end of a line', () => {
