@@ -34,31 +34,18 @@ export interface GeneralHeadline {
   contest?: Contest;
 }
 
-/** The designs to compare, if any has a result at the visitor's size. A few unfinished runs there rule out no curve. */
-function listCompeting({ designs, asked, at, sizes }: Facts): readonly Design[] {
-  if (designs.every((design) => lackAt(design, at))) return [];
-  const hasCurve = (design: Design): boolean => {
-    const lack = lackAt(design, at);
-    return lack
-      ? Boolean(lack.isPartial) && design.points.length > sizes.length / 2
-      : design.points.length > 0;
-  };
-  if (asked?.every(hasCurve)) return asked;
-  return designs.filter((design) =>
-    lackAt(design, at) ? hasCurve(design) : meanAt(design, at) !== undefined,
-  );
-}
-
-/** From the best at the visitor's size to the worst. */
-function rankDesigns(facts: Facts): Design[] {
-  const { designs, at, rules } = facts;
+/** The designs that compete at the visitor's size, from the best to the worst. */
+function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
   const sign = rules.better === 'more' ? -1 : 1;
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
   // In a tie, the visitor's design comes first, and the other sizes decide among the rest.
   const overallOf = (design: Design): number =>
     design === designs[0] ? -Infinity : sign * (mean(design.points, (point) => point.mean) ?? 0);
-  return listCompeting(facts)
+  return (asked ?? designs)
     .filter(({ ignoresLies, unranked }) => !ignoresLies && !unranked)
+    .filter((design) =>
+      asked ? !lackAt(design, at) && design.points.length > 0 : meanAt(design, at) !== undefined,
+    )
     .toSorted((a, b) => scoreOf(a) - scoreOf(b) || overallOf(a) - overallOf(b));
 }
 
@@ -138,9 +125,7 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   const ranked = rankDesigns(facts);
   const compared = chooseCompared(facts, ranked);
   const contest = compared.length > 1 ? findContest(facts, compared) : undefined;
-  const violation = wordViolation(facts);
-  const lack = violation ? undefined : wordLack(facts);
-  const failure = violation ?? lack;
+  const failure = wordViolation(facts) ?? wordLack(facts);
   if (compared.length === 0) {
     const sentences = failure ? [failure, wordOtherSizes(facts)] : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
@@ -151,15 +136,12 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
   const before = dropEmpty([
     wordIgnoredLies(facts) ?? wordUnranked(facts),
-    violation ?? figures,
-    // That only one design is left is the result itself. Beside a contest, a missing result only qualifies it.
-    !contest && lack,
+    failure ?? figures,
     idleAxis,
     isStated && wordContest(facts, contest, idleAxis !== undefined),
   ]);
-  const finished = compared.filter((design) => !lackAt(design, facts.at));
-  const warning = wordSpared(facts) ?? wordHiddenPrice(facts, finished) ?? wordEnd(facts, finished);
-  const after = dropEmpty([contest && lack, warning ?? say`${facts.caveat}`]);
+  const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
+  const after = dropEmpty([warning ?? say`${facts.caveat}`]);
   // The sentence on added faults is long, and with a contest it already fills the headline.
   const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
   const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];

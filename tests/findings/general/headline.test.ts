@@ -293,21 +293,9 @@ describe('warnings', () => {
     expect(headlineOf(time, [unsafe, b])).toMatch(/^At 4 agents, safety is violated for A\. A beats B/);
   });
 
-  it('compare the designs that have a result, and then name those that have none', () => {
+  it('put a missing result first, and compare the other designs', () => {
     const lacking = lineOf('C', [1], { lacks: [{ at: 2, reason: 'nothing is decided' }] });
-    for (const asked of [undefined, [lacking, a]])
-      expect(headlineOf(time, [lacking, a, b], { asked })).toMatch(
-        /^A beats B .* At 2 agents, nothing is decided for C\.$/,
-      );
-  });
-
-  it('follow what the rest of a curve shows, if only some runs at the visitor’s size have no result', () => {
-    const lacks = [{ at: 4, reason: 'nothing is decided', isPartial: true }];
-    const lacking = lineOf('C', [20, 30], { lacks });
-    for (const asked of [undefined, [lacking, a]])
-      expect(headlineOf(time, [lacking, a], { at: 4, asked })).toBe(
-        'A beats C from 1 to 2 agents, by 10×. More agents slow down both. At 4 agents, nothing is decided in some runs for C.',
-      );
+    expect(headlineOf(time, [lacking, a, b])).toMatch(/^At 2 agents, nothing is decided for C\. A beats B/);
   });
 
   it('claim nothing beyond the end of a line', () => {
