@@ -83,6 +83,8 @@ class Announcer {
   }
 
   noteChange(state: PlaygroundState, previous: PlaygroundState): void {
+    // A result that has appeared since the last poll is still the one that the action's answer compares with.
+    if (!this.action && isActing(state) && !isActing(previous)) this.rememberWords();
     const text = confirmChange(state, previous);
     if (text) announceIfQuiet(text);
     if (state.opened !== previous.opened) this.action = undefined;
@@ -106,14 +108,18 @@ class Announcer {
     this.collectEvents(session, playing || this.wasPlaying);
     this.wasPlaying = playing;
 
-    const { parts, headline, isStale } = this.readWords();
     if (this.action) return this.answerWhenDue(this.action, session, playing);
-    if (!isStale) this.known = { parts, headline };
-    const liveFigures = parts.filter(({ kind }) => kind === 'live');
+    this.rememberWords();
+    const liveFigures = this.readWords().parts.filter(({ kind }) => kind === 'live');
     if (userPaused) announce(joinSentences('Paused.', this.takeEvent(session), wordParts(liveFigures)));
     else if (this.unreadEvent?.tone === 'good' && Date.now() < this.awaitsRecoveryUntil)
       announce(this.takeEvent(session));
     else if (!playing && !isHolding && this.unreadEvent) announceIfQuiet(this.takeEvent(session));
+  }
+
+  private rememberWords(): void {
+    const { parts, headline, isStale } = this.readWords();
+    if (!isStale) this.known = { parts, headline };
   }
 
   private readWords(): Announcer['known'] & { isStale: boolean } {
