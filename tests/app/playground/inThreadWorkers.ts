@@ -17,5 +17,9 @@ export function stubWorkers(): void {
     vi.stubGlobal('location', new URL(import.meta.url));
     vi.stubGlobal('matchMedia', () => ({ matches: true }));
   });
-  afterAll(() => vi.unstubAllGlobals());
+  afterAll(() => {
+    vi.unstubAllGlobals();
+    // Files share their modules, so a later file would otherwise get the worker that never answers.
+    vi.resetModules();
+  });
 }
