@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { arrangePanes } from '../../../src/app/playground/compare/draw/arrangement.ts';
+import { arrangePanes } from '../../../src/app/playground/sideBySide/draw/arrangement.ts';
 import { growsLinearly, limitForPeak } from '../../../src/app/playground/scaling/draw/axisShape.ts';
 import {
   fitFrame,

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { listUnrelatedRuns } from '../../../src/app/playground/compare/store/panes.ts';
+import { listUnrelatedRuns } from '../../../src/app/playground/sideBySide/store/panes.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import type { Question } from '../../../src/content/questions/question.ts';
 import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';

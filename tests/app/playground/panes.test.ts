@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { choosePanes } from '../../../src/app/playground/compare/store/panes.ts';
+import { choosePanes } from '../../../src/app/playground/sideBySide/store/panes.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 
 const kept = { scenario: blankDocument.scenario, commands: [] };

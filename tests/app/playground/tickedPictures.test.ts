@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { arrangeTicked } from '../../../src/app/playground/compare/draw/arrangement.ts';
+import { arrangeTicked } from '../../../src/app/playground/sideBySide/draw/arrangement.ts';
 import { playbackEnd, setMeasuredSeconds } from '../../../src/app/playground/store/playhead.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';

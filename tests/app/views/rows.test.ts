@@ -1,13 +1,13 @@
 import { sum } from 'd3';
 import { expect, it } from 'vitest';
 import { wilson } from '../../../src/analysis/statistics/interval.ts';
-import { measureColumn } from '../../../src/app/playground/compare/draw/measures.ts';
+import { measureColumn } from '../../../src/app/playground/sideBySide/draw/measures.ts';
 import {
   describeRows,
   drawRows,
   roundParts,
   rowsTable,
-} from '../../../src/app/playground/compare/draw/rows.ts';
+} from '../../../src/app/playground/sideBySide/draw/rows.ts';
 import { recentTraffic } from '../../../src/app/views/network/draw/traffic.ts';
 import { teamScenario } from '../../helpers/teams.ts';
 import { drive } from '../session/helpers.ts';

@@ -13,8 +13,8 @@ import type { Panels } from '../usePanels.ts';
 import { useOffersAllControls } from '../host.ts';
 import './mainView.css';
 
-const loadCompare = async () => (await import('../compare/CompareView.tsx')).CompareView;
-const loadStageFrame = async () => (await import('../compare/CompareView.tsx')).StageFrame;
+const loadCompare = async () => (await import('../sideBySide/CompareView.tsx')).CompareView;
+const loadStageFrame = async () => (await import('../sideBySide/CompareView.tsx')).StageFrame;
 const loadCode = async () => (await import('../code/CodeView.tsx')).CodeView;
 
 /** Loads a view's code while the worker starts. The view itself reports a failure. */

@@ -26,7 +26,7 @@ import {
 } from '../store/views.ts';
 import type { Panels, Switch } from '../usePanels.ts';
 import { listExamplePictures } from '../store/examplePictures.ts';
-import { CompareItems, loadPinnedRuns } from '../compare/CompareMenu.tsx';
+import { CompareItems, loadPinnedRuns } from '../sideBySide/CompareMenu.tsx';
 import { useAllows } from '../host.ts';
 
 const loadAgentPicker = async () => (await import('../controls/AgentPicker.tsx')).AgentPicker;

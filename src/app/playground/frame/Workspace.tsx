@@ -17,7 +17,7 @@ import { MainView } from './MainView.tsx';
 import type { Shape } from './useShape.ts';
 import { SlideWaitsContext } from '../slideParts.ts';
 import { PendingContext } from '../../common/pending.ts';
-import { CompareMenu } from '../compare/CompareMenu.tsx';
+import { CompareMenu } from '../sideBySide/CompareMenu.tsx';
 import { FaultsMenu, HealButton } from '../controls/FaultsMenu.tsx';
 import { ViewMenu } from './ViewMenu.tsx';
 import { PlaybackBar } from '../playback/PlaybackBar.tsx';

@@ -8,7 +8,7 @@ import type { Palette } from '../../views/drawing/draw/palette.ts';
 import { layOutAccount } from '../../views/inspector/draw/slideCard.ts';
 import { shownAccountOf } from '../../views/inspector/store/account.ts';
 import { listFigures } from '../../views/export/mountedFigures.ts';
-import { arrangePanes } from '../compare/draw/arrangement.ts';
+import { arrangePanes } from '../sideBySide/draw/arrangement.ts';
 import { acceptedSettings, isReplacingRun, type PlaygroundState } from '../store/state.ts';
 import { listAssumptions, listCaveats } from '../frame/store/caveats.ts';
 import type { SlideParts } from '../slideParts.ts';

@@ -4,7 +4,7 @@ import { comparedPicture, controlsOf, fewControls } from '../../../../document/p
 import { switchPaths } from '../../../../document/switches.ts';
 import { capitalize } from '../../../common/format.ts';
 import { ChartList } from '../../charts/ChartList.tsx';
-import { CompareView, StageFrame } from '../../compare/CompareView.tsx';
+import { CompareView, StageFrame } from '../../sideBySide/CompareView.tsx';
 import { NamedControls } from '../../controls/NamedControls.tsx';
 import { useController, usePlayground } from '../../context.ts';
 import { PresentedFrame } from '../Frame.tsx';
