@@ -1,7 +1,7 @@
 import type { Example } from '../../content/examples/example.ts';
 import { defaultExample, examples } from '#examples';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
-import { yourSystem } from '../../content/process/yourSystem.ts';
+import { yourSystem } from '../../content/yourSystem/yourSystem.ts';
 import { splitFragment, YOUR_SYSTEM_LINK } from './fragment.ts';
 
 /** The URL fragment of an unchanged example, without the "#". */

@@ -15,7 +15,7 @@ import { scenarioService } from '../../../src/worker/studies/scenarioService.ts'
 import { TraceService } from '../../../src/worker/traces/service.ts';
 import { stubBrowser, writeInOtherTab } from '../fakeBrowser.ts';
 import { gossip } from '../session/helpers.ts';
-import { yourSystem } from '../../../src/content/process/yourSystem.ts';
+import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
 import { sampledById } from '../../helpers/sample.ts';
 
 stubBrowser({

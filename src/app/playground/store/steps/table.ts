@@ -8,7 +8,7 @@ import {
   stepDefaults,
 } from '../../../../engine/contract/processSteps.ts';
 import { formatAmount, formatPeriod, formatStepTime } from '../../../../engine/contract/processText.ts';
-import { upperBound } from '../../../../findings/process/limits.ts';
+import { upperBound } from '../../../../findings/yourSystem/limits.ts';
 import { parseLimit, type RangeOf, readBudget, type TypedTime } from './typing.ts';
 
 /** A batch ends with its slowest task, which exponential times make far slower than real ones are. */

@@ -1,5 +1,5 @@
 /** The finding of a process, as data: how many agents are worth running, where the rest wait, and what a fix does. */
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import { agentStepCount, MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
 import { type Proposal, doubleLimits, raiseLimits } from './changes.ts';
 import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';

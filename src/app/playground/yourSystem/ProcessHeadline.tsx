@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { nameStepOfFix } from '../../../findings/process/wording.ts';
+import { nameStepOfFix } from '../../../findings/yourSystem/wording.ts';
 import { usePlayground } from '../context.ts';
 import { Headline } from '../headline/Headline.tsx';
 import { useSlidePart } from '../slideParts.ts';

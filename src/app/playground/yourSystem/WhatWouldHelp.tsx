@@ -1,11 +1,11 @@
 import type { ReactNode } from 'react';
-import type { System } from '../../../content/process/starts.ts';
+import type { System } from '../../../content/yourSystem/starts.ts';
 import { formatNumber } from '../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../engine/contract/processText.ts';
-import type { Gain, Help } from '../../../findings/process/help.ts';
-import { listLimits } from '../../../findings/process/limits.ts';
-import type { MeasuredFit } from '../../../findings/process/measured.ts';
-import { formatOutput, periodOfArrivals } from '../../../findings/process/wording.ts';
+import type { Gain, Help } from '../../../findings/yourSystem/help.ts';
+import { listLimits } from '../../../findings/yourSystem/limits.ts';
+import type { MeasuredFit } from '../../../findings/yourSystem/measured.ts';
+import { formatOutput, periodOfArrivals } from '../../../findings/yourSystem/wording.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController } from '../context.ts';
 import { type ResultRow, ResultRows } from '../why/ResultRows.tsx';

@@ -1,6 +1,6 @@
 /** The lines of a process against the number of agents. */
 import { range, scalePow } from 'd3';
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import { MAX_PROCESS_AGENTS } from '../../engine/contract/processSteps.ts';
 import type { ProcessFinding } from './teamSize.ts';
 import { ceilingOf, handsOff, listLimits } from './limits.ts';

@@ -2,7 +2,7 @@ import { type ReactNode, useId } from 'react';
 import { formatNumber } from '../../../engine/contract/format.ts';
 import { SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
 import { formatRate, formatStepTime } from '../../../engine/contract/processText.ts';
-import { periodOfArrivals } from '../../../findings/process/wording.ts';
+import { periodOfArrivals } from '../../../findings/yourSystem/wording.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { Select } from '../../common/controls/Select.tsx';
 import { showError } from '../../common/store/errors.ts';

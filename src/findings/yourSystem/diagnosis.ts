@@ -1,6 +1,6 @@
 /** How a process's output changes with more agents, what causes that, and the change that removes the cause. */
 import { least, maxIndex, sum } from 'd3';
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import {
   agentStepCount,
   hasConflicts,

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { starts } from '../../../src/content/process/starts.ts';
-import { findHelp } from '../../../src/findings/process/help.ts';
-import { crowdingCeiling } from '../../../src/findings/process/limits.ts';
-import { findSureness } from '../../../src/findings/process/sureness.ts';
-import { measureWaits } from '../../../src/findings/process/waits.ts';
+import { starts } from '../../../src/content/yourSystem/starts.ts';
+import { findHelp } from '../../../src/findings/yourSystem/help.ts';
+import { crowdingCeiling } from '../../../src/findings/yourSystem/limits.ts';
+import { findSureness } from '../../../src/findings/yourSystem/sureness.ts';
+import { measureWaits } from '../../../src/findings/yourSystem/waits.ts';
 import { answer, openGauge, system } from './answer.ts';
 
 const answerOf = (...given: Parameters<typeof system>) => answer(system(...given));

@@ -1,9 +1,9 @@
 import { plainText } from '../../../src/content/examples/finding.ts';
-import { defineProcess, type System } from '../../../src/content/process/starts.ts';
-import { findProcess } from '../../../src/findings/process/teamSize.ts';
-import { findHelp } from '../../../src/findings/process/help.ts';
-import { createGauge } from '../../../src/findings/process/points.ts';
-import { wordProcess } from '../../../src/findings/process/wording.ts';
+import { defineProcess, type System } from '../../../src/content/yourSystem/starts.ts';
+import { findProcess } from '../../../src/findings/yourSystem/teamSize.ts';
+import { findHelp } from '../../../src/findings/yourSystem/help.ts';
+import { createGauge } from '../../../src/findings/yourSystem/points.ts';
+import { wordProcess } from '../../../src/findings/yourSystem/wording.ts';
 import { simulateCells } from '../../../src/node/generate/computePoint.ts';
 
 /** Answers each point as the page's store does, and counts those that it simulates. */

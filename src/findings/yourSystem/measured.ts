@@ -2,7 +2,7 @@
 import { extent, least } from 'd3';
 import { RELATIVE_MARGIN } from '../../analysis/statistics/relation.ts';
 import { clamp } from '../../analysis/statistics/scaling/sizes.ts';
-import { hasUneditedSteps } from '../../content/process/starts.ts';
+import { hasUneditedSteps } from '../../content/yourSystem/starts.ts';
 import { type Process, SECONDS_PER_HOUR } from '../../engine/contract/processSteps.ts';
 import { findShape, type LinePoint } from '../shape.ts';
 import type { Help } from './help.ts';

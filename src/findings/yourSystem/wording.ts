@@ -1,7 +1,7 @@
 /** The headline of a process: what more agents do and where they wait, and then what the fix would do. */
 import { least } from 'd3';
 import { say, type Wording } from '../../content/examples/finding.ts';
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import {
   hasConflicts,

@@ -1,12 +1,12 @@
 /** Reads the process that a Playground shows, and changes it. */
 import { createStore } from 'zustand/vanilla';
 import type { ViewSettings } from '../../../../content/schema/document.ts';
-import { type System, toEnvironment } from '../../../../content/process/starts.ts';
+import { type System, toEnvironment } from '../../../../content/yourSystem/starts.ts';
 import { readProcess } from '../../../../engine/contract/processSteps.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { withValue } from '../../../../document/parameters.ts';
-import type { Proposal } from '../../../../findings/process/changes.ts';
+import type { Proposal } from '../../../../findings/yourSystem/changes.ts';
 import { capitalize } from '../../../common/format.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { acceptedSettings, currentSettings, type PlaygroundState } from '../../store/state.ts';

@@ -2,13 +2,13 @@
 import { max, nice } from 'd3';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
-import { estimateBetween, type MeasuredPoint } from '../../../../findings/process/measured.ts';
+import { estimateBetween, type MeasuredPoint } from '../../../../findings/yourSystem/measured.ts';
 import {
   isBorneOut,
   RANGE_LABEL,
   RANGE_NOTE,
   wordComparison,
-} from '../../../../findings/process/measuredWording.ts';
+} from '../../../../findings/yourSystem/measuredWording.ts';
 import {
   bold,
   formatEstimate,
@@ -16,7 +16,7 @@ import {
   periodOf,
   periodOfArrivals,
   wordProcess,
-} from '../../../../findings/process/wording.ts';
+} from '../../../../findings/yourSystem/wording.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { say } from '../../../../content/examples/finding.ts';
 import type {

@@ -4,7 +4,7 @@ import { difference, meanOf } from '../../analysis/statistics/interval.ts';
 import { clamp } from '../../analysis/statistics/scaling/sizes.ts';
 import type { Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import { type System, toEnvironment } from '../../content/process/starts.ts';
+import { type System, toEnvironment } from '../../content/yourSystem/starts.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import {
   agentCapacityPerHour,

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { pasteRows } from '../../../../src/app/playground/process/store/pastedRows.ts';
+import { pasteRows } from '../../../../src/app/playground/yourSystem/store/pastedRows.ts';
 import {
   formatAllowance,
   formatEnds,
@@ -12,7 +12,7 @@ import {
 } from '../../../../src/app/playground/store/steps/table.ts';
 import { rangesIn } from '../../../../src/app/playground/store/steps/typing.ts';
 import { readView } from '../../../../src/document/links/readDocument.ts';
-import { defineProcess, starts, toEnvironment } from '../../../../src/content/process/starts.ts';
+import { defineProcess, starts, toEnvironment } from '../../../../src/content/yourSystem/starts.ts';
 import { type Process, readProcess } from '../../../../src/engine/contract/processSteps.ts';
 import { catalog } from '../../../helpers/demos.ts';
 

@@ -2,7 +2,7 @@
 import { Fragment, type ReactNode, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
-import { starts } from '../../../content/process/starts.ts';
+import { starts } from '../../../content/yourSystem/starts.ts';
 import { MAX_PROCESS_AGENTS } from '../../../engine/contract/processSteps.ts';
 import { Select } from '../../common/controls/Select.tsx';
 import { Slider } from '../../common/controls/Slider.tsx';

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { parseMeasured } from '../../../../src/app/playground/process/store/measuredEntries.ts';
+import { parseMeasured } from '../../../../src/app/playground/yourSystem/store/measuredEntries.ts';
 import { readMeasuredOutput } from '../../../../src/app/playground/store/steps/measuredOutput.ts';
 import type { Work } from '../../../../src/app/playground/store/steps/table.ts';
 import { readMeasurements } from '../../../../src/input/measurements/read.ts';

@@ -1,16 +1,16 @@
 import { describe, expect, it, vi } from 'vitest';
-import { parseMeasured } from '../../../../src/app/playground/process/store/measuredEntries.ts';
+import { parseMeasured } from '../../../../src/app/playground/yourSystem/store/measuredEntries.ts';
 import { readMeasuredOutput } from '../../../../src/app/playground/store/steps/measuredOutput.ts';
-import { pageAnswerOf } from '../../../../src/app/playground/process/store/pageAnswer.ts';
+import { pageAnswerOf } from '../../../../src/app/playground/yourSystem/store/pageAnswer.ts';
 import { workOf } from '../../../../src/app/playground/store/steps/table.ts';
 import { curveChart } from '../../../../src/app/playground/scaling/draw/curveChart.ts';
 import { chartTable } from '../../../../src/app/views/charts/draw/describe.ts';
 import { plainText } from '../../../../src/content/examples/finding.ts';
-import { starts, type System } from '../../../../src/content/process/starts.ts';
-import { yourSystem } from '../../../../src/content/process/yourSystem.ts';
-import { findHelp } from '../../../../src/findings/process/help.ts';
-import { compareMeasured, withoutContradicted } from '../../../../src/findings/process/measured.ts';
-import { answer, system } from '../../../findings/process/answer.ts';
+import { starts, type System } from '../../../../src/content/yourSystem/starts.ts';
+import { yourSystem } from '../../../../src/content/yourSystem/yourSystem.ts';
+import { findHelp } from '../../../../src/findings/yourSystem/help.ts';
+import { compareMeasured, withoutContradicted } from '../../../../src/findings/yourSystem/measured.ts';
+import { answer, system } from '../../../findings/yourSystem/answer.ts';
 
 vi.mock('../../../../src/app/results/workers.ts', () => ({}));
 

@@ -1,6 +1,6 @@
 /** Whether agents keep up with arrivals, where tasks then wait, and how many agents make the waits short. */
 import { maxIndex, sum } from 'd3';
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import {
   MAX_PROCESS_AGENTS,
   type Process,

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { starts } from '../../../src/content/process/starts.ts';
+import { starts } from '../../../src/content/yourSystem/starts.ts';
 import { freezeConflicts } from '../../../src/engine/contract/processSteps.ts';
 import { exactThroughput } from '../../../src/engine/modules/environments/workloads/process/formula.ts';
-import { chooseAxisEnd, measureLine } from '../../../src/findings/process/curve.ts';
+import { chooseAxisEnd, measureLine } from '../../../src/findings/yourSystem/curve.ts';
 import { answer, openGauge, system } from './answer.ts';
 
 const start = (label: string) => starts.find((one) => one.label === label)!;

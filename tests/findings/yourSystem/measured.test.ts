@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
 import { plainText } from '../../../src/content/examples/finding.ts';
-import { defineProcess } from '../../../src/content/process/starts.ts';
-import { compareMeasured, forecastRate } from '../../../src/findings/process/measured.ts';
-import { wordComparison } from '../../../src/findings/process/measuredWording.ts';
+import { defineProcess } from '../../../src/content/yourSystem/starts.ts';
+import { compareMeasured, forecastRate } from '../../../src/findings/yourSystem/measured.ts';
+import { wordComparison } from '../../../src/findings/yourSystem/measuredWording.ts';
 
 /** Against steps in which each of up to ten agents finishes one task an hour. */
 const compare = (measured: Record<number, number>, tasks = 0) =>

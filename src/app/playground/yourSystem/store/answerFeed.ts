@@ -1,7 +1,7 @@
 /** Keeps a process's finding, curve and changes in step with its settings. All their points come from the one store. */
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
-import type { System } from '../../../../content/process/starts.ts';
+import type { System } from '../../../../content/yourSystem/starts.ts';
 import { findProcessProblems, type Process } from '../../../../engine/contract/processSteps.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { withLiveValues } from '../../../../document/parameters.ts';
@@ -13,18 +13,18 @@ import {
   measureLine,
   readCurvePoint,
   showsFix,
-} from '../../../../findings/process/curve.ts';
-import { findProcess, type ProcessFinding } from '../../../../findings/process/teamSize.ts';
-import { findHelp, type Help } from '../../../../findings/process/help.ts';
+} from '../../../../findings/yourSystem/curve.ts';
+import { findProcess, type ProcessFinding } from '../../../../findings/yourSystem/teamSize.ts';
+import { findHelp, type Help } from '../../../../findings/yourSystem/help.ts';
 import {
   compareMeasured,
   type MeasuredFit,
   type MeasuredPoint,
   withoutContradicted,
-} from '../../../../findings/process/measured.ts';
-import { createGauge, type Gauge } from '../../../../findings/process/points.ts';
-import { findSureness } from '../../../../findings/process/sureness.ts';
-import { FIX_COLOUR } from '../../../../findings/process/wording.ts';
+} from '../../../../findings/yourSystem/measured.ts';
+import { createGauge, type Gauge } from '../../../../findings/yourSystem/points.ts';
+import { findSureness } from '../../../../findings/yourSystem/sureness.ts';
+import { FIX_COLOUR } from '../../../../findings/yourSystem/wording.ts';
 import { resultStore } from '../../../results/workers.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { PlaygroundState } from '../../store/state.ts';

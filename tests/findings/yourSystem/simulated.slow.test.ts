@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
-import { starts } from '../../../src/content/process/starts.ts';
-import { readCurvePoint } from '../../../src/findings/process/curve.ts';
-import { differClearly } from '../../../src/findings/process/points.ts';
+import { starts } from '../../../src/content/yourSystem/starts.ts';
+import { readCurvePoint } from '../../../src/findings/yourSystem/curve.ts';
+import { differClearly } from '../../../src/findings/yourSystem/points.ts';
 import { answer, openGauge, system } from './answer.ts';
 
 const start = (label: string) => starts.find((one) => one.label === label)!;

@@ -1,11 +1,11 @@
 import { expect, it, vi } from 'vitest';
-import { pageAnswerOf } from '../../../../src/app/playground/process/store/pageAnswer.ts';
+import { pageAnswerOf } from '../../../../src/app/playground/yourSystem/store/pageAnswer.ts';
 import { plainText } from '../../../../src/content/examples/finding.ts';
-import type { System } from '../../../../src/content/process/starts.ts';
-import { yourSystem } from '../../../../src/content/process/yourSystem.ts';
-import { chooseAxisEnd, measureLine } from '../../../../src/findings/process/curve.ts';
-import { compareMeasured, type MeasuredPoint } from '../../../../src/findings/process/measured.ts';
-import { answer, system } from '../../../findings/process/answer.ts';
+import type { System } from '../../../../src/content/yourSystem/starts.ts';
+import { yourSystem } from '../../../../src/content/yourSystem/yourSystem.ts';
+import { chooseAxisEnd, measureLine } from '../../../../src/findings/yourSystem/curve.ts';
+import { compareMeasured, type MeasuredPoint } from '../../../../src/findings/yourSystem/measured.ts';
+import { answer, system } from '../../../findings/yourSystem/answer.ts';
 
 vi.mock('../../../../src/app/results/workers.ts', () => ({}));
 

@@ -1,6 +1,6 @@
 /** “What would help?”: the fix, what people try instead, and what each would gain. */
 import { maxIndex, sum } from 'd3';
-import type { System } from '../../content/process/starts.ts';
+import type { System } from '../../content/yourSystem/starts.ts';
 import {
   hasConflicts,
   MAX_PROCESS_AGENTS,
