@@ -8,8 +8,8 @@
 import { existsSync, mkdirSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { parseArgs } from 'node:util';
-import { addUp, hasQuickTest, listFiles, root, stepOf, steps } from './runner/steps.mjs';
-import { findCommit, readLastFullRun, storeLastFullRun } from './selection/git.mjs';
+import { addUp, hasQuickTest, listFiles, root, stepOf, steps } from './tools/runner/steps.mjs';
+import { findCommit, readLastFullRun, storeLastFullRun } from './tools/selection/git.mjs';
 import {
   hashTree,
   highestLevel,
@@ -17,9 +17,9 @@ import {
   readRecord,
   resumeFullRun,
   writeRecord,
-} from './selection/record.mjs';
+} from './tools/selection/record.mjs';
 
-/** @typedef {import('./selection/record.mjs').Tally} Tally */
+/** @typedef {import('./tools/selection/record.mjs').Tally} Tally */
 
 const SLOWEST_FILES = 20;
 const { values: flags, positionals } = parseArgs({
@@ -83,7 +83,7 @@ async function select() {
 async function listReached() {
   await import('./helpers/registerTypeScript.mjs');
   const { fitBudget, listChangedFiles, listReachedSpecs, listReachedTests, mapImporters } = await import(
-    './selection/changed.ts'
+    './tools/selection/changed.ts'
   );
   const [changed, importers] = [listChangedFiles(flags.since ?? 'HEAD'), mapImporters()];
   const tests = listReachedTests(changed, importers).filter(isKnown);
@@ -106,7 +106,9 @@ async function widen() {
   try {
     if (!findCommit(commit)) throw new Error('this checkout lacks that commit.');
     await import('./helpers/registerTypeScript.mjs');
-    const { changes, wholeFiles, lines } = (await import('./selection/widening.ts')).findWidening(commit);
+    const { changes, wholeFiles, lines } = (await import('./tools/selection/widening.ts')).findWidening(
+      commit,
+    );
     process.env.MURMURATION_CHANGES = JSON.stringify(changes);
     console.log([`Changes since ${name}, which widen the samples:`, ...lines].join('\n  '));
     return wholeFiles;
@@ -124,7 +126,7 @@ const hasTests = selection.some((name) => stepOf(name) !== name);
 const wholeFiles = level === 'merge' && hasTests ? await widen() : [];
 /** The files and steps that need not run again. Only a full run's outlast it. */
 const passed = level === 'all' ? resumeFullRun(record, hashTree(root)) : {};
-/** The files that have ended in this run. @type {import('./runner/events.mjs').FileEvent[]} */
+/** The files that have ended in this run. @type {import('./tools/runner/events.mjs').FileEvent[]} */
 const ended = [];
 /** The tests that failed or needed a retry, as lines for the summary. @type {string[]} */
 const mishaps = [];
@@ -136,7 +138,7 @@ function note(name, tally) {
   writeRecord(recordFile, record);
 }
 
-/** A failure is printed at once, also while its step's output is held. @type {import('./runner/steps.mjs').Job['report']} */
+/** A failure is printed at once, also while its step's output is held. @type {import('./tools/runner/steps.mjs').Job['report']} */
 function report(event) {
   if (event.kind === 'ended') {
     ended.push(event);
@@ -148,7 +150,7 @@ function report(event) {
   console.log(`\n${line}\n${event.message.replaceAll(/^/gm, '    ')}`);
 }
 
-/** @param {string} step @param {Omit<import('./runner/steps.mjs').Job, 'files' | 'isWhole'>} job @param {string[]} files */
+/** @param {string} step @param {Omit<import('./tools/runner/steps.mjs').Job, 'files' | 'isWhole'>} job @param {string[]} files */
 async function runFiles(step, job, files) {
   const tallies = [];
   for (const isWhole of [false, true]) {
@@ -214,7 +216,8 @@ function concludeFullRun() {
     );
   delete record.fullRun;
   writeRecord(recordFile, record);
-  if (storeLastFullRun()) console.log('The full run has passed. Commit tests/selection/lastFullRun.json.');
+  if (storeLastFullRun())
+    console.log('The full run has passed. Commit tests/tools/selection/lastFullRun.json.');
 }
 
 if (flags.failed && selection.length === 0) console.log('No failure is on record.');

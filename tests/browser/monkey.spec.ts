@@ -1,5 +1,5 @@
 import type { Page } from '@playwright/test';
-import { Random } from '../fuzz/random.ts';
+import { Random } from '../tools/fuzz/random.ts';
 import { runSteps, type Step, randomSteps } from './monkeySteps.ts';
 import { expect, Lab, test, watch } from './lab.ts';
 

@@ -1,7 +1,7 @@
 import type { Page } from '@playwright/test';
 import { questions } from '../../src/content/questions/index.ts';
-import { mutateText } from '../fuzz/mutate.ts';
-import type { Random } from '../fuzz/random.ts';
+import { mutateText } from '../tools/fuzz/mutate.ts';
+import type { Random } from '../tools/fuzz/random.ts';
 import { reach } from '../../src/node/generate/screenshots/controls.ts';
 import { expect } from './lab.ts';
 import { expectNoStall } from './stalls.ts';

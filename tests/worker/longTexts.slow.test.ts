@@ -2,10 +2,10 @@ import { afterEach, expect, it, vi } from 'vitest';
 import { runStudy } from '../../src/analysis/studies/runStudy.ts';
 import { Slices } from '../../src/analysis/studies/slices.ts';
 import { Thread } from '../../src/analysis/studies/thread.ts';
-import type { TimeRequest } from '../fuzz/fuzzer.ts';
-import { createLongTextPatch, longTexts } from '../fuzz/longTexts.ts';
-import { Random } from '../fuzz/random.ts';
-import { validateInSlices, runSessionInSlices } from '../fuzz/threads.ts';
+import type { TimeRequest } from '../tools/fuzz/fuzzer.ts';
+import { createLongTextPatch, longTexts } from '../tools/fuzz/longTexts.ts';
+import { Random } from '../tools/fuzz/random.ts';
+import { validateInSlices, runSessionInSlices } from '../tools/fuzz/threads.ts';
 
 /** Shorter JSON goes to `JSON.parse` in one piece, and its numbers would not be counted. */
 const TEXT_LENGTH = 400_000;

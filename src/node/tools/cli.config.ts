@@ -11,7 +11,12 @@ const library = ['src/node/package/index.ts', 'src/node/package/testing.ts', 'sr
 /** The executables in the published package. */
 const packed = ['src/node/cli/murmuration.ts', 'src/node/tools/evidence.ts'];
 
-const commandFolders = ['src/node/cli', 'src/node/generate/commands', 'src/node/tools', 'tests/commands'];
+const commandFolders = [
+  'src/node/cli',
+  'src/node/generate/commands',
+  'src/node/tools',
+  'tests/tools/commands',
+];
 
 function fileOf(command: string): string {
   const file = commandFolders

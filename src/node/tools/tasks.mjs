@@ -18,9 +18,9 @@ const KINDS = {
   hunt: {
     swarm: bundled('swarm'),
     fuzz: bundled('fuzz'),
-    tweaks: unbundled('tests/tweaks/run.ts'),
-    monkey: ['tests/monkey.mjs'],
-    digest: ['tests/digest/run.mjs'],
+    tweaks: unbundled('tests/tools/tweaks/run.ts'),
+    monkey: ['tests/tools/monkey.mjs'],
+    digest: ['tests/tools/digest/run.mjs'],
   },
 };
 

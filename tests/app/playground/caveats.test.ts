@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { listAssumptions, listCaveats } from '../../../src/app/playground/frame/store/caveats.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog } from '../../helpers/demos.ts';
-import { tweakNamed } from '../../tweaks/tweaks.ts';
+import { tweakNamed } from '../../tools/tweaks/tweaks.ts';
 import { tweak } from './tweaks.ts';
 
 it('the team model’s caveat stands only under the examples that rank designs', () => {

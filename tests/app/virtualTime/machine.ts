@@ -1,4 +1,4 @@
-import type { Random } from '../../fuzz/random.ts';
+import type { Random } from '../../tools/fuzz/random.ts';
 
 export const FRAME_RATES = [30, 50, 60, 90, 120, 144];
 

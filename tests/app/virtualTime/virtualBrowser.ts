@@ -1,5 +1,5 @@
 import type { EngineRole } from '../../../src/worker/services.ts';
-import type { Random } from '../../fuzz/random.ts';
+import type { Random } from '../../tools/fuzz/random.ts';
 import { EventLoop, type Task } from './eventLoop.ts';
 import type { Machine } from './machine.ts';
 import { VirtualWorker } from './virtualWorker.ts';

@@ -1,6 +1,6 @@
 /** Starts a page in a virtual browser, and checks what must hold once input stops. */
 import { afterAll, beforeAll, expect, vi } from 'vitest';
-import { Random } from '../../fuzz/random.ts';
+import { Random } from '../../tools/fuzz/random.ts';
 import { loadPage } from './loadPage.ts';
 import { type Machine, quickMachine } from './machine.ts';
 import type { actions, Visit } from './page/actions.ts';

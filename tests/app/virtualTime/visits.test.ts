@@ -3,7 +3,7 @@
  * `MURMURATION_SEEDS=17` repeats one.
  */
 import { expect, it, onTestFinished } from 'vitest';
-import { Random } from '../../fuzz/random.ts';
+import { Random } from '../../tools/fuzz/random.ts';
 import { trialCount } from '../../helpers/sample.ts';
 import { drawMachine } from './machine.ts';
 import {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { Random } from '../../fuzz/random.ts';
+import { Random } from '../../tools/fuzz/random.ts';
 import { quickMachine } from './machine.ts';
 import {
   expectEventually,

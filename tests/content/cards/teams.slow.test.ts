@@ -9,7 +9,7 @@ import { presentStudies } from '../../../src/findings/points/studies.ts';
 import { withShownControls } from '../../../src/findings/points/withControls.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import { tweak } from '../../app/playground/tweaks.ts';
-import { tweakNamed } from '../../tweaks/tweaks.ts';
+import { tweakNamed } from '../../tools/tweaks/tweaks.ts';
 import {
   bendsAt,
   lineOf,

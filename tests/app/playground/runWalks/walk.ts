@@ -8,7 +8,7 @@ import { findParameter } from '../../../../src/document/parameters.ts';
 import { controlsOf } from '../../../../src/document/presentation.ts';
 import { findCounterpart } from '../../../../src/document/sharedSettings.ts';
 import { checkValue } from '../../../../src/engine/contract/values.ts';
-import { Random } from '../../../fuzz/random.ts';
+import { Random } from '../../../tools/fuzz/random.ts';
 import { catalog } from '../tweaks.ts';
 import { lookAlike, readScreen, type Screen, type ShownRun } from './screen.ts';
 

@@ -9,13 +9,13 @@ import {
   restoreWorld,
   openCheckedWorld,
 } from '../../../../../src/analysis/conformance/worlds.ts';
-import { benOrMutants } from '../../../../swarm/mutants/benOr.ts';
-import { hotstuffMutants } from '../../../../swarm/mutants/hotstuff.ts';
-import type { Mutant } from '../../../../swarm/mutants/mutant.ts';
-import { pbftMutants } from '../../../../swarm/mutants/pbft.ts';
-import { findProfile } from '../../../../swarm/profiles.ts';
-import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { runTrial } from '../../../../swarm/trial.ts';
+import { benOrMutants } from '../../../../tools/swarm/mutants/benOr.ts';
+import { hotstuffMutants } from '../../../../tools/swarm/mutants/hotstuff.ts';
+import type { Mutant } from '../../../../tools/swarm/mutants/mutant.ts';
+import { pbftMutants } from '../../../../tools/swarm/mutants/pbft.ts';
+import { findProfile } from '../../../../tools/swarm/profiles.ts';
+import { randomScenario } from '../../../../tools/swarm/randomScenario.ts';
+import { runTrial } from '../../../../tools/swarm/trial.ts';
 import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 /** Only a few seeds run here. `npm run hunt -- swarm` runs more. */

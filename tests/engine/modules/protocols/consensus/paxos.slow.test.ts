@@ -7,10 +7,10 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';
 import { sampled, trialCount } from '../../../../helpers/sample.ts';
 import { fingerprint } from '../../../../../src/analysis/conformance/worlds.ts';
-import { paxosMutants, rarePaxosMutant } from '../../../../swarm/mutants/paxos.ts';
-import { findProfile } from '../../../../swarm/profiles.ts';
-import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { runTrial } from '../../../../swarm/trial.ts';
+import { paxosMutants, rarePaxosMutant } from '../../../../tools/swarm/mutants/paxos.ts';
+import { findProfile } from '../../../../tools/swarm/profiles.ts';
+import { randomScenario } from '../../../../tools/swarm/randomScenario.ts';
+import { runTrial } from '../../../../tools/swarm/trial.ts';
 import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 interface ClusterOptions {

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { sampled, trialCount } from '../../../../helpers/sample.ts';
-import type { Mutant } from '../../../../swarm/mutants/mutant.ts';
-import { equivalentRaftMutant, raftMutants } from '../../../../swarm/mutants/raft.ts';
-import { findProfile } from '../../../../swarm/profiles.ts';
-import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { runTrial } from '../../../../swarm/trial.ts';
+import type { Mutant } from '../../../../tools/swarm/mutants/mutant.ts';
+import { equivalentRaftMutant, raftMutants } from '../../../../tools/swarm/mutants/raft.ts';
+import { findProfile } from '../../../../tools/swarm/profiles.ts';
+import { randomScenario } from '../../../../tools/swarm/randomScenario.ts';
+import { runTrial } from '../../../../tools/swarm/trial.ts';
 import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 const profile = findProfile('raft');

@@ -6,10 +6,10 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 import { layerState } from '../../../../../src/evidence/layerState.ts';
 import { reachableStates } from '../../../../../src/evidence/theory/twoPhaseModel.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
-import { twoPhaseMutants } from '../../../../swarm/mutants/twoPhaseCommit.ts';
-import { findProfile } from '../../../../swarm/profiles.ts';
-import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { runTrial } from '../../../../swarm/trial.ts';
+import { twoPhaseMutants } from '../../../../tools/swarm/mutants/twoPhaseCommit.ts';
+import { findProfile } from '../../../../tools/swarm/profiles.ts';
+import { randomScenario } from '../../../../tools/swarm/randomScenario.ts';
+import { runTrial } from '../../../../tools/swarm/trial.ts';
 import { checkLinearizability } from '../../../../helpers/linearizability.ts';
 
 function twoPhaseWorld(commands: Command[] = [], protocol: Record<string, unknown> = {}, rate = 10): World {

@@ -3,9 +3,9 @@ import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
-import { findProfile } from '../../../../swarm/profiles.ts';
-import { randomScenario } from '../../../../swarm/randomScenario.ts';
-import { runTrial } from '../../../../swarm/trial.ts';
+import { findProfile } from '../../../../tools/swarm/profiles.ts';
+import { randomScenario } from '../../../../tools/swarm/randomScenario.ts';
+import { runTrial } from '../../../../tools/swarm/trial.ts';
 
 const LATENCY = 0.01;
 const HEARTBEAT_INTERVAL = 0.5;
