@@ -67,7 +67,11 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
   const enough = points.find(({ value }) => value >= last.value - littleGain) ?? last;
   const resultOf = ({ n, value }: typeof last): string =>
     formatScore(value) + (kind === 'checked' ? '' : describeCost(report, n));
-  const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
+  // What a checker finds in the end depends on how many tasks are impossible, which the pilot leaves open.
+  const { low, high } = forecast[forecast.length - 1];
+  const range = `${formatScore(low)} to ${resultOf({ ...last, value: high })}`;
+  const result = isRecorded || kind === 'vote' ? resultOf(last) : range;
+  const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${result}`;
   // If the gain goes on to the end, the comparison is with the largest smaller size that was recorded.
   const lastRecorded = points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0];
   const keepsGaining = enough === last;

@@ -3,11 +3,10 @@
  * and of giving no answer, both from Beta distributions, and wrong answers repeat as in a Chinese restaurant process.
  * A size is a number of attempts per task, and a run makes that many at every task.
  */
-import { groups, mean, variance } from 'd3';
-import { exp, lgamma } from '../../engine/math/index.ts';
+import { groups, mean, sum, variance } from 'd3';
 import { scoreInterval } from '../statistics/interval.ts';
 import { type Checker, chancesOfPicking, expectPicked } from './checker.ts';
-import { type BetaNode, fitBeta } from './posterior.ts';
+import { type BetaNode, chanceOfNoHit, fitBeta } from './posterior.ts';
 import type { TaskTally } from './tally.ts';
 import { simulateVotes } from './votes.ts';
 
@@ -45,6 +44,9 @@ export const Z_90 = 1.645;
  */
 const MODEL_ERROR = { voteGain: 0.35, voteTasks: 0.005, passGain: 0.1 };
 
+/** A smaller variance is rounding error, which at a share of 100% would pass for the spread of a single trial. */
+const MIN_VARIANCE = 1e-12;
+
 const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
 
 /**
@@ -53,7 +55,8 @@ const clampShare = (value: number): number => Math.min(1, Math.max(0, value));
  */
 function findInterval(share: number, shareVariance: number, minTrials = 1): { low: number; high: number } {
   const reach = Z_90 * Math.sqrt(shareVariance);
-  const trials = shareVariance > 0 ? Math.max(minTrials, (share * (1 - share)) / shareVariance) : Infinity;
+  const trials =
+    shareVariance > MIN_VARIANCE ? Math.max(minTrials, (share * (1 - share)) / shareVariance) : Infinity;
   const { low, high } = scoreInterval(share, trials, Z_90);
   return {
     low: 100 * clampShare(Math.min(low, share - reach)),
@@ -92,18 +95,49 @@ function toForecastValue(moments: Moments, tasks: number, modelError: number): F
 /** For each size, the chance of solving a task whose chance per attempt has a Beta distribution. */
 type Solver = (task: Pick<BetaNode, 'a' | 'b'>) => number[];
 
-/** For c of k correct, pass@n = 1 − B(a + c, b + k − c + n) / B(a + c, b + k − c). */
 function solveWithPerfectChecker(sizes: readonly number[]): Solver {
-  return ({ a, b }) => {
-    const ofMisses = lgamma(b);
-    const ofAll = lgamma(a + b);
-    return sizes.map((n) => 1 - exp(lgamma(b + n) - ofMisses - (lgamma(a + b + n) - ofAll)));
-  };
+  return (task) => sizes.map((n) => 1 - chanceOfNoHit(task, n));
 }
 
 function solveWithChecker(checker: Checker, sizes: readonly number[]): Solver {
   const chancesBySize = sizes.map((n) => chancesOfPicking(checker, n));
   return (task) => chancesBySize.map((chances) => expectPicked(chances, task));
+}
+
+/** A distribution of the tasks' chances. Of the tasks that the pilot never solved, only a share may be `possible`. */
+type Difficulty = BetaNode & { possible?: number };
+
+const fitTasks = (tasks: readonly TaskTally[], isTruncated = false): BetaNode[] =>
+  fitBeta(
+    tasks.map(({ attempts, correct }) => [correct, attempts - correct]),
+    isTruncated,
+  );
+
+/**
+ * Fits the solved tasks alone, and takes the unsolved ones that this fit does not explain for impossible. As in the
+ * Horvitz–Thompson estimator, a solved task stands for p / (1 − p) missed ones, where p is the chance of missing it.
+ */
+function fitWithImpossibleTasks(tasks: readonly TaskTally[]): Difficulty[] | undefined {
+  const solved = tasks.filter(({ correct }) => correct > 0);
+  if (solved.length === 0 || solved.length === tasks.length) return undefined;
+  const byAttempts = groups(solved, ({ attempts }) => attempts);
+  return fitTasks(solved, true).map((node) => {
+    const missed = sum(
+      byAttempts,
+      ([attempts, { length }]) => length / (1 / chanceOfNoHit(node, attempts) - 1),
+    );
+    return Object.assign(node, { possible: Math.min(1, missed / (tasks.length - solved.length)) });
+  });
+}
+
+/** Keeps a forecast at or below `ceiling`, and extends its intervals down to those of `other`. */
+function allowFor(forecast: ForecastValue, other: ForecastValue, ceiling: number): ForecastValue {
+  return {
+    value: Math.min(forecast.value, ceiling),
+    low: Math.min(forecast.low, other.low),
+    high: forecast.high,
+    newTasks: { low: Math.min(forecast.newTasks.low, other.newTasks.low), high: forecast.newTasks.high },
+  };
 }
 
 /**
@@ -112,7 +146,7 @@ function solveWithChecker(checker: Checker, sizes: readonly number[]): Solver {
  */
 function forecastSolved(
   tasks: readonly TaskTally[],
-  posterior: readonly BetaNode[],
+  posterior: readonly Difficulty[],
   solve: Solver,
 ): Moments[] {
   // Tasks with the same record have the same forecast, so it is computed once for each record.
@@ -124,7 +158,7 @@ function forecastSolved(
   // By size, the first and second moments of the share of solved tasks, over the posterior.
   const first: number[] = [];
   const second: number[] = [];
-  for (const { a, b, weight } of posterior) {
+  for (const { a, b, weight, possible = 1 } of posterior) {
     const byRecord = records.map(({ attempts, correct }) =>
       solve({ a: a + correct, b: b + attempts - correct }),
     );
@@ -133,7 +167,7 @@ function forecastSolved(
       // The variance of the share, since each task is either solved or not.
       let noise = 0;
       for (let i = 0; i < records.length; i++) {
-        const solved = byRecord[i][at];
+        const solved = byRecord[i][at] * (records[i].correct > 0 ? 1 : possible);
         share += (records[i].count * solved) / tasks.length;
         noise += (records[i].count * solved * (1 - solved)) / (tasks.length * tasks.length);
       }
@@ -156,24 +190,36 @@ export function forecastAttempts(
   sizes: readonly number[],
   checker?: Checker,
 ): ForecastPoint[] {
-  const posterior = fitBeta(tasks.map(({ attempts, correct }) => [correct, attempts - correct]));
+  const posterior = fitTasks(tasks);
+  const withImpossible = fitWithImpossibleTasks(tasks);
   const runs = hasAnswers ? simulateVotes(tasks, posterior, sizes) : [];
-  const checked = checker && forecastSolved(tasks, posterior, solveWithChecker(checker, sizes));
   const pilotSize = mean(tasks, ({ attempts }) => attempts) ?? 0;
   const accuracy = mean(tasks, ({ correct, attempts }) => correct / attempts) ?? 0;
   const solvedInPilot = mean(tasks, ({ correct }) => Number(correct > 0)) ?? 0;
   const toSolvedValue = (solved: Moments): ForecastValue =>
     toForecastValue(solved, tasks.length, MODEL_ERROR.passGain * Math.max(0, solved.mean - solvedInPilot));
-  return forecastSolved(tasks, posterior, solveWithPerfectChecker(sizes)).map((pass, at) => {
+  // A short pilot hardly tells impossible tasks from hard ones, so the interval covers both readings.
+  const coverBoth = (ifAllPossible: readonly Moments[], solve: Solver): ForecastValue[] => {
+    const cautious = withImpossible && forecastSolved(tasks, withImpossible, solve).map(toSolvedValue);
+    const hopeful = ifAllPossible.map(toSolvedValue);
+    return cautious ? hopeful.map((one, at) => allowFor(one, cautious[at], cautious[at].high)) : hopeful;
+  };
+  const [perfect, imperfect] = [solveWithPerfectChecker(sizes), checker && solveWithChecker(checker, sizes)];
+  const ifAllPossible = forecastSolved(tasks, posterior, perfect);
+  const checked = imperfect && coverBoth(forecastSolved(tasks, posterior, imperfect), imperfect);
+  return coverBoth(ifAllPossible, perfect).map((pass, at) => {
     // Subtracting from the exact pass@n removes part of the simulation's noise, and keeps the vote below it.
     const outvoted = mean(runs, ({ found, won }) => found[at] - won[at]) ?? 0;
-    const vote = { mean: pass.mean - outvoted, variance: variance(runs, ({ won }) => won[at]) ?? 0 };
+    const vote = {
+      mean: ifAllPossible[at].mean - outvoted,
+      variance: variance(runs, ({ won }) => won[at]) ?? 0,
+    };
     const voteError = estimateVoteError(clampShare(vote.mean), accuracy, sizes[at], pilotSize);
     return {
       n: sizes[at],
-      vote: hasAnswers ? toForecastValue(vote, tasks.length, voteError) : null,
-      pass: toSolvedValue(pass),
-      ...(checked && { checked: toSolvedValue(checked[at]) }),
+      vote: hasAnswers ? allowFor(toForecastValue(vote, tasks.length, voteError), pass, pass.value) : null,
+      pass,
+      ...(checked && { checked: checked[at] }),
     };
   });
 }

@@ -49,8 +49,23 @@ function logRisingFactorials(counts: readonly number[]): (x: number) => number {
   };
 }
 
-/** The beta-binomial posterior on a grid, from each task's hits and misses. */
-export function fitBeta(counts: readonly (readonly [hits: number, misses: number])[]): BetaNode[] {
+/** The chance that none of n attempts hits: B(a, b + n) / B(a, b). */
+export const chanceOfNoHit = ({ a, b }: Pick<BetaNode, 'a' | 'b'>, n: number): number =>
+  exp(lgamma(b + n) - lgamma(b) - (lgamma(a + b + n) - lgamma(a + b)));
+
+/**
+ * The beta-binomial posterior on a grid, from each task's hits and misses. `isTruncated` says that the tasks without a
+ * hit were left out.
+ */
+export function fitBeta(
+  counts: readonly (readonly [hits: number, misses: number])[],
+  isTruncated = false,
+): BetaNode[] {
+  const truncated = rollups(
+    isTruncated ? counts : [],
+    (same) => same.length,
+    ([hits, misses]) => hits + misses,
+  );
   const ofHits = logRisingFactorials(counts.map(([hits]) => hits));
   const ofMisses = logRisingFactorials(counts.map(([, misses]) => misses));
   const ofTotals = logRisingFactorials(counts.map(([hits, misses]) => hits + misses));
@@ -60,7 +75,9 @@ export function fitBeta(counts: readonly (readonly [hits: number, misses: number
     const [a, b] = [mean * size, (1 - mean) * size];
     const z = logSize / LOG_SIZE_DEVIATION;
     const logPrior = log(mean * (1 - mean)) - (z * z) / 2;
-    return { logit, logSize, a, b, logWeight: logPrior + ofHits(a) + ofMisses(b) - ofTotals(size) };
+    const ofBeingKept = sum(truncated, ([n, times]) => times * log(1 - chanceOfNoHit({ a, b }, n)));
+    const logLikelihood = ofHits(a) + ofMisses(b) - ofTotals(size) - ofBeingKept;
+    return { logit, logSize, a, b, logWeight: logPrior + logLikelihood };
   };
   let logits = LOGIT_RANGE;
   let logSizes = LOG_SIZE_RANGE;

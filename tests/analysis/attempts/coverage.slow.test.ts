@@ -27,3 +27,20 @@ it('the interval of a vote stays wide enough on 100,000 attempts with four optio
   expect(many.vote?.high).toBeGreaterThan(vote);
   expect(Number(one.vote?.high) - Number(one.vote?.low)).toBeLessThan(2);
 });
+
+it.each([30, 200, 1000])('the interval of pass@64 holds if a fifth of %i tasks are impossible', (tasks) => {
+  const held = range(EVALUATIONS).filter((seed) => {
+    const generate = generators['a fifth of the tasks impossible'];
+    const { tallies, pass } = evaluate(generate, { tasks, pilot: 5, n: 64, seed });
+    const [forecast] = forecastAttempts(tallies, false, [64]);
+    return forecast.pass.low <= pass && pass <= forecast.pass.high;
+  });
+  expect(held.length).toBeGreaterThanOrEqual(7);
+});
+
+it('pass@64 comes near the truth once there are enough tasks to show that some are impossible', () => {
+  const generate = generators['a fifth of the tasks impossible'];
+  const { tallies, pass } = evaluate(generate, { tasks: 20_000, pilot: 5, n: 64, seed: 1 });
+  const [forecast] = forecastAttempts(tallies, false, [64]);
+  expect(Math.abs(forecast.pass.value - pass)).toBeLessThan(2);
+});

@@ -167,13 +167,14 @@ it('compares models on the same budget, if they have costs and the same tasks', 
 it('allows near 100% that the tasks which the pilot never solved stay unsolved', () => {
   const solved = range(28).map((task) => ['RRRRR', 'RRRRa', 'RRRab', 'RRRRR'][task % 4]);
   const pass = analyze(spell(...solved, 'abcde', 'aabbc')).forecast.at(-1)?.pass;
-  expect(pass?.value).toBeGreaterThan(98);
+  expect(pass?.high).toBeGreaterThan(98);
   expect(pass?.low).toBeLessThan((100 * 28) / 30);
 });
 
 it('expects a high score on new tasks if a vote solves all of many', () => {
-  const { vote } = analyze(spell(...range(150).map(() => 'RRRRRRab'))).forecast.at(-1) ?? {};
+  const { vote, pass } = analyze(spell(...range(150).map(() => 'RRRRRRab'))).forecast.at(-1) ?? {};
   expect(vote?.newTasks.low).toBeGreaterThan(90);
+  expect(pass?.low).toBeGreaterThan(95);
 });
 
 it('lists tasks on which all attempts agree on a wrong answer', () => {

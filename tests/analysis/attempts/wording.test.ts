@@ -71,7 +71,7 @@ describe('the gains', () => {
 
   it('name no vote without answers, and count tokens without a cost', () => {
     expect(describeGains(withoutVotes(pilot({ tokens: 100 })))).toBe(
-      `${SINGLE}, for 100 tokens a task. With a perfect checker, the best of 2 solves 75.0% for 200 tokens. More keep helping: the best of 8 is forecast to solve 90.0% for 800 tokens, against a forecast of 76.0% for 200 tokens with 2.`,
+      `${SINGLE}, for 100 tokens a task. With a perfect checker, the best of 2 solves 75.0% for 200 tokens. More keep helping: the best of 8 is forecast to solve 88.0% to 92.0% for 800 tokens, against a forecast of 76.0% for 200 tokens with 2.`,
     );
   });
 
@@ -129,7 +129,7 @@ describe('the asked size', () => {
 
 it('describes a checker without a cost, since it stops early', () => {
   expect(describeChecker(pilot({ checker, cost: 1 }))).toMatch(
-    /rejects 87\.5% of wrong attempts and 10% of correct ones.* a limit of 8 is forecast to solve 80\.0%, against a forecast of 66\.0% with 2\./,
+    /rejects 87\.5% of wrong attempts and 10% of correct ones.* a limit of 8 is forecast to solve 78\.0% to 82\.0%, against a forecast of 66\.0% with 2\./,
   );
 });
 
