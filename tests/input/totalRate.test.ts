@@ -18,6 +18,12 @@ it.each(['duration_min', 'time_min', 'Time in min', 'Time (min)', 'minutes'])(
   },
 );
 
+it('states no unit that the file does not give', () => {
+  expect(readMeasurements(table('tasks', 'time')).reading.y).toBe('tasks per unit of time');
+  expect(firstValue(table('tasks', 'time'))).toEqual(['rate', 0.5]);
+  expect(readMeasurements(table('tasks', 'time_s')).reading.y).toBe('tasks per second');
+});
+
 it.each(['tests', 'samples', 'PRs merged', 'widgets done'])('takes %j for the work', (work) => {
   expect(firstValue(table(work, 'time_s'))).toEqual(['rate', 0.5]);
 });

@@ -103,18 +103,16 @@ function readAsTaskRate(table: MeasurementTable, choice: Choice): RateChoice | u
   if (kind !== 'time' || detailOf(table, y).role || detailOf(table, y).kind || isPerItemName(y))
     return undefined;
   const work = findGrowingWork(table, reading);
-  const rate = `${work} per second`;
+  const toSeconds = conversionFactor(detailOf(table, y).unit ?? '', 's');
+  const rate = `${work} per ${toSeconds ? 'second' : 'unit of time'}`;
   if (work === undefined || table.columns.includes(rate)) return undefined;
-  const assumption = detailOf(table, y).unit
-    ? ''
-    : ` The time was read as seconds; if it is not, name it as in ${quote(`${y} (min)`)}.`;
-  const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.${assumption}`;
-  const toSeconds = conversionFactor(detailOf(table, y).unit ?? 's', 's') || 1;
+  const advice = toSeconds ? '' : ` To give the unit, name the column as in ${quote(`${y} (min)`)}.`;
+  const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.${advice}`;
   const [counts, times] = [numbersIn(table, work), numbersIn(table, y)];
   return chooseRate(
     table,
     choice,
-    { name: rate, rateAt: (row) => counts[row] / (times[row] * toSeconds) },
+    { name: rate, rateAt: (row) => counts[row] / (times[row] * (toSeconds || 1)) },
     reason,
   );
 }
