@@ -115,9 +115,10 @@ describe('models', () => {
     expect(read(csv(header, lines))).toMatchObject({ marks: EXPECTED, models: ['gpt-4o', 'llama-3'] });
   });
 
-  it('are reported as pooled, if a setting changes the prompt', () => {
-    const { said } = readRows(({ task, run, ok }) => ({ prompt: task + run, scaffold: `s${run}`, ok }));
-    expect(said).toContain('differ in "scaffold" were pooled. group: scaffold');
+  it('are asked about, if a setting changes the prompt', () => {
+    expect(() => readRows(({ task, run, ok }) => ({ prompt: task + run, scaffold: `s${run}`, ok }))).toThrow(
+      'choose "scaffold" to keep them apart',
+    );
   });
 });
 

@@ -150,7 +150,6 @@ describe('the task', () => {
       ['task: task_id'],
       'Tasks with the same id that differ in "dataset" were kept apart',
     ],
-    [{ task_id: task, category: 'x y x x y y', run: '1 2' }, 'task_id', ['group: category'], 'were pooled'],
     [
       { task_id: 'a a a b b b', category: 'x x y x y y' },
       'task_id,category',
@@ -185,15 +184,9 @@ describe('the systems', () => {
       ['group: model'],
       'kept apart',
     ],
-    [
-      { temperature: '0 0 1 1 1 1' },
-      [undefined],
-      ['group: temperature'],
-      'Tasks that differ in "temperature" were pooled',
-    ],
     [{ tools: 'true false' }, ['tools = true', 'tools = false'], ['group: none'], 'kept apart'],
     [{ colour: 'red blue' }, ['red', 'blue'], ['group: none'], 'kept apart'],
-    [{ colour: 'red blue red red blue blue' }, [undefined], ['group: colour'], 'were pooled'],
+    [{ hops: '1 2 1 1 2 2' }, [undefined], ['group: hops'], 'were pooled'],
     [{ hint: 'p q r s t u' }, [undefined], ['task: task,hint'], 'Attempts that differ in "hint" were pooled'],
     [{ agent: 'agent1 agent2' }, [undefined], [], ''],
     [{ batch: 'mon tue' }, [undefined], [], ''],
@@ -207,9 +200,21 @@ describe('the systems', () => {
     });
   });
 
-  it('are not split by a value that every task has, but irregularly often', () => {
+  it.each<Columns>([
+    { category: 'x y x x y y', run: '1 2' },
+    { temperature: '0 0 1 1 1 1' },
+    { colour: 'red blue red red blue blue' },
+  ])('must be chosen in %j', (columns) => {
+    const [name] = Object.keys(columns);
+    const table = { task, correct, ...columns };
+    expect(() => guess(table)).toThrow(`choose "${name}" to keep them apart, or "none" if they are repeats`);
+    expect(guess(table, { group: name }).models).toHaveLength(2);
+    expect(guess(table, { group: 'none' }).models).toEqual([undefined]);
+  });
+
+  it('must be chosen if every task has each value, but irregularly often', () => {
     const columns = { task: 'a a a a b b b b c c c c', correct, colour: 'x x x y x y y y x x y y' };
-    expect(guess(columns)).toMatchObject({ models: [undefined], doubts: ['group: colour'] });
+    expect(() => guess(columns)).toThrow('the attempts differ in "colour"');
     expect(guess({ ...columns, colour: 'x x x y' }).models).toEqual(['x', 'y']);
   });
 

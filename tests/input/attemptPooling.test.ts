@@ -25,9 +25,12 @@ describe('a column under an unknown name', () => {
 
   const partial = ['q1,red,1', 'q1,blue,0', 'q2,red,1', 'q2,green,1', 'q3,red,0', 'q3,red,1'];
 
-  it('is named with its option if it tells only some attempts apart', () => {
+  it('is asked about if it tells only some attempts apart', () => {
     const text = csv('task,stack,correct', partial);
-    expect(read(text).said).toBe('Attempts that differ in "stack" were pooled. group: stack');
+    expect(() => read(text)).toThrow(
+      'group: the attempts differ in "stack", and may be of different systems',
+    );
+    expect(read(text, { group: 'none' }).models).toEqual([undefined]);
     expect(read(text, { group: 'stack' }).models).toEqual(['red', 'blue', 'green']);
   });
 

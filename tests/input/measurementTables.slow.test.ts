@@ -271,7 +271,15 @@ describe('groups', () => {
     expect(read('agents,success\n1,0\n1,1\n2,0\n2,1\n4,1\n4,0')).toMatchObject({ y: 'success', group: [] });
   });
 
-  it('says so if it pools rows that differ', () => {
+  it.each(['model', 'flavour'])(
+    'keeps apart the values of %s, even if few were measured at two sizes',
+    (name) => {
+      const rows = 'a,1,5\nb,1,60\na,2,9\na,2,9.5\nc,4,15\nc,4,16';
+      expect(namesOf(`${name},n,rps\n${rows}`)).toEqual(['a', 'b', 'c']);
+    },
+  );
+
+  it('says so if it pools the runs of several hosts', () => {
     const { group, ambiguities } = read('host,n,rps\na,1,5\nb,1,6\na,2,9\na,2,9.5\nc,4,15\nc,4,16');
     expect(group).toEqual([]);
     expect(ambiguities).toMatchObject([{ option: 'group', alternatives: ['host'] }]);

@@ -276,10 +276,9 @@ function doubtPooledSettings(draft: Draft): void {
   const { finder, group } = draft;
   for (const [column, name] of finder.table.names.entries()) {
     if (!isUnassigned(draft, column) || !isSetting(draft, column) || name === ADDED.series) continue;
-    if (variesWithin(finder.levels(column), finder.levels(...group)))
-      finder.doubt('group', `Tasks that differ in ${finder.quoted(column)} were pooled.`, [
-        [...group, column],
-      ]);
+    if (!variesWithin(finder.levels(column), finder.levels(...group))) continue;
+    finder.unclear.push(column);
+    finder.doubt('group', `Tasks that differ in ${finder.quoted(column)} were pooled.`, [[...group, column]]);
   }
 }
 

@@ -26,6 +26,8 @@ export interface Doubt {
 /** A table whose columns are being given their roles, with the user's choices and the doubts recorded so far. */
 export class ColumnFinder {
   readonly doubts: Doubt[] = [];
+  /** The columns that may tell systems apart, or may be results of an attempt. Only the user can say which. */
+  readonly unclear: number[] = [];
   readonly table: CellTable;
   readonly chosen: AttemptColumns;
   private readonly levelsByColumn = new Map<number, Levels>();

@@ -23,7 +23,7 @@ import {
   TASK_NAMES,
   wordsOf,
 } from './names.ts';
-import { doubtPooling, numberTasks } from './pooled.ts';
+import { askForSystems, doubtPooling, numberTasks } from './pooled.ts';
 import { dropLaterRounds, withFirstMarks } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
 
@@ -40,6 +40,8 @@ export interface AttemptLayout {
   /** The same columns by name. */
   columns: AttemptColumns;
   doubts: Doubt[];
+  /** A doubt that the user must settle before the rows are read. */
+  question?: Doubt;
   /** The user did not choose the column of marks. */
   isGuessed: boolean;
 }
@@ -102,6 +104,7 @@ export function findLayout(written: CellTable, given: AttemptColumns = {}): Atte
     at,
     columns: nameColumns(finder, at),
     doubts: finder.doubts,
+    question: askForSystems(finder, design),
     isGuessed: chosen.correct === undefined,
   };
 }

@@ -8,10 +8,10 @@
  */
 
 import { group as groupBy } from 'd3';
-import { quote } from '../report.ts';
+import { listSome, quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { Design } from './design.ts';
-import { ABSENT, type ColumnFinder, listUndescribed } from './finder.ts';
+import { ABSENT, type ColumnFinder, type Doubt, listUndescribed } from './finder.ts';
 import { combine, variesWithin, isBalanced } from './levels.ts';
 import {
   isCollectionName,
@@ -22,6 +22,7 @@ import {
   isTaskTextName,
   isVagueKeyName,
 } from './columnKinds.ts';
+import { isUnmarked } from './marks.ts';
 import { ADDED } from './names.ts';
 
 /** With more values than this, a column "task" is taken to name single tasks. */
@@ -54,6 +55,9 @@ function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
     });
   };
 }
+
+const holdsText = ({ table }: ColumnFinder, column: number): boolean =>
+  cellsOf(table, column).some((cell) => !isUnmarked(cell) && !/^(?:[-+.\d]+|true|false)$/i.test(cell));
 
 /** Doubts the pooling of rows that differ in a column by design, and not by the chance outcome of an attempt. */
 function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
@@ -89,6 +93,15 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
     const alternatives = columns.map((column) => [...design[role], column]);
     finder.doubt(role, `Attempts that differ in ${list} were pooled.`, alternatives);
   }
+  // Under an unknown name, irregular numbers and flags are measurements, and text that tells the mark is an outcome.
+  const [mark] = taken;
+  const tellsMark = (column: number): boolean =>
+    mark !== ABSENT && !variesWithin(finder.levels(mark), finder.levels(column));
+  const mayNameSystems = (column: number): boolean =>
+    isInputName(names[column]) ||
+    hasSameMixInAllTasks(column) ||
+    (holdsText(finder, column) && !tellsMark(column));
+  finder.unclear.push(...settings.filter(mayNameSystems));
   offerToAdd('group', settings);
   offerToAdd('task', ids);
 }
@@ -169,4 +182,14 @@ export function doubtPooling(finder: ColumnFinder, design: Design, taken: readon
   if (task.length === 0 || finder.tellsRowsApart(...task, ...group)) return;
   doubtDividingColumns(finder, design, taken);
   doubtKindsOfTask(finder, design);
+}
+
+/** Asks whether a column tells systems apart, unless the user has chosen the columns that do. */
+export function askForSystems(finder: ColumnFinder, { group }: Design): Doubt | undefined {
+  const { unclear, chosen } = finder;
+  if (unclear.length === 0 || chosen.group !== undefined) return undefined;
+  const [apart, pooled] = [finder.name(...group, ...unclear), finder.name(...group)];
+  const reason = `the attempts differ in ${listSome(unclear.map((column) => finder.quoted(column)))}, and may be of different systems; choose ${quote(apart)} to keep them apart, or ${quote(pooled)} if they are repeats`;
+  const singly = unclear.map((column) => finder.name(...group, column));
+  return { role: 'group', reason, alternatives: [apart, ...singly, pooled] };
 }

@@ -194,7 +194,7 @@ function refuseAverages(name: string, grades: readonly number[]): void {
     );
 }
 
-function checkRequiredColumns({ table, at }: AttemptLayout): void {
+function checkRequiredColumns({ table, at, question }: AttemptLayout): void {
   const refuse = (role: AttemptRole, purpose: string): never => {
     throw new RangeError(
       `${role}: found no column that ${purpose}; choose one of ${listSome(table.names.map(quote), 20)}`,
@@ -203,6 +203,7 @@ function checkRequiredColumns({ table, at }: AttemptLayout): void {
   if (at.task.length === 0) refuse('task', 'names the task');
   if (at.correct === ABSENT && at.key === ABSENT)
     refuse('correct', 'says whether an attempt was correct, and no answer and key to compare');
+  if (question) throw new RangeError(`${question.role}: ${question.reason}`);
 }
 
 /** Throws a RangeError if the table has no column of tasks or of results, or a result cannot be read. */

@@ -3,6 +3,7 @@
  * repeats. `x` names the column of sizes, and `y` that of the measured value.
  */
 import { rollups } from 'd3';
+import { isSettingName } from '../attempts/columnKinds.ts';
 import { isLabelName, isRemarkName, isSeedName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
 import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
@@ -103,8 +104,17 @@ export function findPooledColumns(table: MeasurementTable, used: readonly string
     const { role } = detailOf(table, name);
     if (role) return role === 'setting' && !isSeedName(name) && countDistinct(...keys, values) > poolCount;
     const mayBeSetting = detailOf(table, name).categories || !(isOutcome(table, name) || isSpreadName(name));
-    return (
-      mayBeSetting && 2 * countDistinct(values) <= values.length && countDistinct(...keys, values) > poolCount
-    );
+    const recurs = 2 * countDistinct(values) <= values.length || isSettingName(name);
+    return mayBeSetting && recurs && countDistinct(...keys, values) > poolCount;
   });
+}
+
+/** Where or when a run was made, or how it ended, which differs between repeats of one system. */
+const CIRCUMSTANCE = /host|node|machine|day|date|status|state|result|error|fail/i;
+
+/** Whether a column that differs between rows of one size names what was measured, however irregular its values. */
+export function mayNameSystems(table: MeasurementTable, name: string): boolean {
+  const { categories, role } = detailOf(table, name);
+  if (role) return role === 'setting';
+  return categories ? !isRemarkName(name) && !CIRCUMSTANCE.test(name) : isSettingName(name);
 }

@@ -23,6 +23,8 @@ export interface AttemptsResult {
   found?: AttemptColumns;
   /** The report's warnings leave these out, since they name options of the command line. */
   doubts?: Doubt[];
+  /** The choice without which there is no report. */
+  question?: Doubt;
   report?: AttemptsReport;
   error?: string;
 }
@@ -68,6 +70,7 @@ function analyzeTable(
     const layout = findLayout(table, columns);
     known.preview = previewTable(layout.table);
     known.found = layout.columns;
+    known.question = layout.question;
     return { ...known, ...analyze(readLayout(layout), options) };
   } catch (error) {
     if (!(error instanceof RangeError)) throw error;

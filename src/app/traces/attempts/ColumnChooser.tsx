@@ -22,6 +22,8 @@ const MAX_LISTED_ALTERNATIVES = 4;
 /** The roles that can have one column per attempt, and the entry of their menus that offers it. */
 const REPEATED_ROLES: readonly AttemptRole[] = ['correct', 'answer'];
 const SEVERAL = 'Several columns…';
+/** What a menu shows while the reader waits for the user's choice. */
+const UNDECIDED = 'Choose…';
 
 const ROLE_LABELS: Record<AttemptRole, string> = {
   task: 'Task',
@@ -83,14 +85,14 @@ interface ColumnChooserProps {
 
 /** The role of each column of an evaluation, and its first rows. */
 export function ColumnChooser({ result, chosen, showsRows, onChange }: ColumnChooserProps): ReactNode {
-  const { preview, found = {}, doubts = [], written = [] } = result;
+  const { preview, found = {}, doubts = [], written = [], question } = result;
   const [listedRoles, setListedRoles] = useState<readonly AttemptRole[]>([]);
   if (!preview) return null;
   function choose(role: AttemptRole, value: string): void {
     setListedRoles(
       REPEATED_ROLES.filter((other) => (other === role ? value === SEVERAL : listedRoles.includes(other))),
     );
-    if (value !== SEVERAL) onChange(withChoice(chosen, role, value));
+    if (value !== SEVERAL && value !== UNDECIDED) onChange(withChoice(chosen, role, value));
   }
   const roleByColumn = new Map(
     ATTEMPT_ROLES.flatMap((role) =>
@@ -101,8 +103,11 @@ export function ColumnChooser({ result, chosen, showsRows, onChange }: ColumnCho
     <>
       <fieldset className="report-row attempts-columns" aria-label="Columns">
         {ATTEMPT_ROLES.map((role) => {
-          const value = listedRoles.includes(role) ? SEVERAL : (chosen[role] ?? found[role] ?? NO_COLUMN);
-          const offered = doubts.flatMap((doubt) => (doubt.role === role ? doubt.alternatives : []));
+          const guessed = question?.role === role ? UNDECIDED : (found[role] ?? NO_COLUMN);
+          const value = listedRoles.includes(role) ? SEVERAL : (chosen[role] ?? guessed);
+          const offered = [question, ...doubts].flatMap((doubt) =>
+            doubt?.role === role ? doubt.alternatives : [],
+          );
           const several = REPEATED_ROLES.includes(role) ? [SEVERAL] : [];
           // Reshaping drops the columns that seem to sum up a task's attempts, but one of them may be its key.
           const names = [...preview.names, ...(role === 'key' ? written : [])].filter(Boolean);
