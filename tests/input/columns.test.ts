@@ -177,19 +177,9 @@ describe('a scenario saved by release 0.2', () => {
   });
   const text = table({ sample_id: weight, class: cycle(0, 1), a: quantity, b: cycle(1, 2, 3) });
 
-  it('says which defaults changed', () => {
-    const notices = loadJson(saved(text)).notices.join('\n');
-    expect(notices).toContain('environment.targetColumn is not set, and its default has changed.');
-    expect(notices).toContain('environment.featureColumns is not set, and its default has changed.');
-  });
-
-  it('gets its earlier columns by following the advice', () => {
+  it('gets its earlier columns by naming them', () => {
     const { scenario } = normalizeScenario(saved(text, { targetColumn: 'b', featureColumns: '*' }));
     expect(scenario.environment.table).toBe(text);
-  });
-
-  it('gets no notice if its columns are the same', () => {
-    expect(loadJson(saved(table({ a: quantity, kind: cycle('x', 'y') }))).notices).toEqual([]);
   });
 });
 

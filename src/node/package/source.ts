@@ -10,7 +10,7 @@ import {
   UnknownLinkError,
 } from '../../document/links/load.ts';
 import { questionIds } from '../../content/questions/ids.ts';
-import { MAX_FILE_BYTES, MODEL_REVISION } from '../../document/links/savedFile.ts';
+import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { isObject } from '../../engine/contract/values.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { decodeText } from '../../input/decode.ts';
@@ -97,9 +97,7 @@ function loadFile({ file, ...corrections }: DataSource): LoadedDocument {
   const text = readTextFile(file);
   if (isProgramFile(file) && corrections.kind === undefined) {
     const scenario = programFileScenario(text);
-    const { document } = withContext(file, () =>
-      loadJson(scenario, { ...options, revision: MODEL_REVISION }),
-    );
+    const { document } = withContext(file, () => loadJson(scenario, options));
     return { document: { ...document, view: { main: 'code' } }, notices: [] };
   }
   const isSaved = findOwnFormat(text) === 'murmuration-playground';
@@ -112,7 +110,7 @@ function loadFile({ file, ...corrections }: DataSource): LoadedDocument {
   }
   // `asWritten` keeps the file's original text in the scenario, so that each run reports on it again.
   const scenario = patched(scenarioWithData(imported), imported.asWritten);
-  const { document } = loadJson(scenario, { ...options, revision: MODEL_REVISION });
+  const { document } = loadJson(scenario, options);
   const mayBeWorkflow = imported.report.format === 'Mermaid' && corrections.kind === undefined;
   const offer = mayBeWorkflow
     ? ['It was read as a network of agents; --kind workflow reads it as a workflow.']

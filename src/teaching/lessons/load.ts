@@ -5,7 +5,6 @@ import { invalidField } from '../../document/links/fields.ts';
 import { fragmentOf, splitFragment } from '../../document/links/fragment.ts';
 import { findNamedExample, loadJson, loadLink } from '../../document/links/load.ts';
 import { MAX_UNPACKED_BYTES, unpackJson } from '../../document/links/packedJson.ts';
-import { MODEL_REVISION } from '../../document/links/savedFile.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import { type Scenario, several, single } from '../../engine/contract/scenario.ts';
@@ -86,8 +85,8 @@ function checkValues(
 
 /** What loading a step needs from its lesson. */
 interface Context {
-  /** The revision of the simulator's models when the lesson was written. Changed defaults are reported. */
-  revision: number;
+  /** The revision of the simulator's models when the lesson was saved. Absent: the current one. */
+  revision?: number;
   report: (notice: string) => void;
   /** Reports something that only the lesson's author can act on. */
   warn: (warning: string) => void;
@@ -177,10 +176,7 @@ function loadFittingPlayground(step: WrittenStep, context: Context): PlaygroundD
     if (!(error instanceof RangeError)) throw error;
     for (const { document } of listExampleVersions(step).toReversed()) {
       try {
-        const loaded = loadPlayground(
-          { ...step, playground: document },
-          { ...context, revision: MODEL_REVISION },
-        );
+        const loaded = loadPlayground({ ...step, playground: document }, { ...context, revision: undefined });
         context.warn(
           `It runs an earlier version of its example, since the present one does not fit. ${error.message}`,
         );
@@ -241,7 +237,7 @@ function describeNamed(lesson: Lesson, written: readonly WrittenStep[]): LoadedL
 }
 
 export function loadLesson(json: unknown): LoadedLesson {
-  const { models: revision = 1, ...fields } = readLessonFields(json);
+  const { models: revision, ...fields } = readLessonFields(json);
   const notices: string[] = [];
   const stepIds = new Set<string>();
   const steps = fields.steps.map((written, index) => {

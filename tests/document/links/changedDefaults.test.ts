@@ -1,61 +1,80 @@
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../src/engine/catalog.ts';
-import { type ChangedDefault, changedDefaults } from '../../../src/document/links/changedDefaults.ts';
+import { checkValue } from '../../../src/engine/contract/values.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
+import { changedDefaults } from '../../../src/document/links/migrations/defaults.ts';
 import { packJson } from '../../../src/document/links/packedJson.ts';
-import { encodeFile, MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { LESSON_FORMAT, LESSON_VERSION } from '../../../src/teaching/lessons/lesson.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
 import { gossip } from './fixtures.ts';
 
-const scenario = { ...gossip, faults: [{ id: 'slow' }, { id: 'crash' }] };
+const scenario = { ...gossip, faults: [{ id: 'slow' }, { id: 'garbled' }] };
+const restored = { ...gossip, faults: [{ id: 'slow' }, { id: 'garbled', bitErrors: 0.001, many: 1 }] };
 const document = { scenario, commands: [], pinned: [], view: {} };
-const lesson = { title: 'Crashes', steps: [{ title: 'One', text: 'Watch.', playground: document }] };
-const notice = 'faults.1.who is not set, and its default has changed. Set it.';
-
-function changeDefault(): void {
-  const changes = changedDefaults as ChangedDefault[];
-  changes.push({ revision: MODEL_REVISION, modules: ['faults.crash'], parameter: 'who', advice: 'Set it.' });
-  onTestFinished(() => void changes.pop());
-}
+const header = { format: 'murmuration-playground', version: 2 };
+const lesson = { title: 'Noise', steps: [{ title: 'One', text: 'Watch.', playground: document }] };
+const lessonFile = { format: LESSON_FORMAT, version: LESSON_VERSION, ...lesson };
 
 describe('a changed default', () => {
-  it('is reported for older links, files, lessons, drafts and bare scenarios', () => {
-    changeDefault();
-    expect(loadLink(`v2.${packJson({ scenario })}`).notices).toEqual([notice]);
-    expect(loadJson({ format: 'murmuration-playground', version: 2, scenario }).notices).toEqual([notice]);
-    expect(loadJson(scenario).notices).toEqual([notice]);
-    const older = loadLesson({ format: LESSON_FORMAT, version: LESSON_VERSION, ...lesson });
-    expect(older.notices).toEqual([`Step 1: ${notice}`]);
-    expect(loadPackedLesson(packLesson({ ...lesson, models: 1 })).notices).toEqual([`Step 1: ${notice}`]);
+  it('keeps its former value in every run of an older file or link, also when that is saved again', () => {
+    const run = { scenario };
+    const older = { ...run, models: 3, pinned: [run], aside: [run], start: run };
+    for (const { document: opened, notices } of [
+      loadJson({ ...header, ...older }),
+      loadLink(`v2.${packJson(older)}`),
+    ]) {
+      const runs = [opened, opened.pinned[0], opened.aside?.[0], opened.start];
+      expect(runs.map((one) => one?.scenario)).toEqual([restored, restored, restored, restored]);
+      expect(notices).toEqual([]);
+      expect(loadLink(encodeLink(opened)).document).toEqual(opened);
+    }
   });
 
-  it('is not reported for what this release saves, or if the parameter is set', () => {
-    changeDefault();
-    expect(loadLink(encodeLink(document)).notices).toEqual([]);
-    expect(loadText(encodeFile(document), 'saved.json').notices).toEqual([]);
-    expect(loadPackedLesson(packLesson(lesson))).toMatchObject({ lesson, notices: [] });
-    expect(loadJson({ ...scenario, faults: [{ id: 'crash', who: 'first' }] }).notices).toEqual([]);
+  it('keeps its former value in an older lesson', () => {
+    const older = [
+      loadLesson({ ...lessonFile, models: 3 }),
+      loadPackedLesson(packLesson({ ...lesson, models: 3 })),
+    ];
+    expect(older.map((one) => one.lesson.steps[0].playground?.scenario)).toEqual([restored, restored]);
   });
 
-  it('of message corruption names both earlier values', () => {
-    const noticesOf = (fault: object): string[] =>
-      loadJson({ ...document, models: 3, scenario: { ...gossip, faults: [fault] } }).notices;
-    expect(noticesOf({ id: 'garbled' })).toEqual([
-      expect.stringMatching(/^faults.0.bitErrors .* Set it to 0.001 /),
-      expect.stringMatching(/^faults.0.many .* Set it to 1 /),
-    ]);
-    expect(noticesOf({ id: 'garbled', bitErrors: 0.01, who: 'named' })).toEqual([]);
+  it('does not replace a value that is set', () => {
+    const faults = [{ id: 'garbled', many: 4 }];
+    const opened = loadJson({ ...header, models: 3, scenario: { ...gossip, faults } }).document;
+    expect(opened.scenario.faults).toEqual([{ id: 'garbled', many: 4, bitErrors: 0.001 }]);
   });
 
-  it('names parameters that exist', () => {
-    for (const { modules, parameter } of changedDefaults)
-      for (const name of modules) {
-        const [family, id] = name.split('.');
-        expect(catalog[family as keyof typeof catalog].get(id)?.params, name).toHaveProperty(parameter);
-      }
+  it('has today’s value in what was saved since, or is written by hand', () => {
+    for (const loaded of [
+      loadJson({ ...header, models: 4, scenario }),
+      loadLink(encodeLink(document)),
+      loadText(encodeFile(document), 'saved.json'),
+      loadJson({ ...header, scenario }),
+      loadJson(scenario),
+    ])
+      expect(loaded).toEqual({ document, notices: [] });
+    expect(loadLesson(lessonFile)).toMatchObject({ lesson, notices: [] });
+    expect(loadLesson(lessonFile).lesson.steps[0].playground?.scenario).toEqual(scenario);
+  });
+
+  it('of revision 2 is reported for a link of release 0.2, which gives the same run as its file', () => {
+    const guarded = { scenario: { ...gossip, remedies: [{ id: 'breaker' }] } };
+    const [link, file] = [loadLink(`v2.${packJson(guarded)}`), loadJson({ ...header, ...guarded })];
+    expect(link.notices).toEqual([expect.stringContaining('Defaults of remedies.breaker have changed')]);
+    expect(file).toEqual({ document: link.document, notices: [] });
+    expect(loadLink(`v2.${packJson({ scenario: gossip })}`).notices).toEqual([]);
+  });
+
+  it('has a former value that its parameter still accepts', () => {
+    for (const { module, former } of changedDefaults) {
+      const [family, id] = module.split('.');
+      const params = catalog[family as keyof typeof catalog].get(id)?.params ?? {};
+      for (const [key, value] of Object.entries(former))
+        expect(checkValue(params[key], value, key)).toBeNull();
+    }
   });
 
   it('refuses a revision that is not a whole number', () => {

@@ -40,7 +40,9 @@ it.each(presets)(
   'preset $id keeps every value and variant, or reports the change',
   ({ link, savedFile, variants }) => {
     const { document, notices } = loadLink(link);
-    expect(loadJson(savedFile)).toEqual({ document, notices });
+    // Only a link tells its age.
+    const ownNotices = notices.filter((notice) => !notice.startsWith('Defaults of'));
+    expect(loadJson(savedFile)).toEqual({ document, notices: ownNotices });
     expect(document.pinned.map(({ label }) => label)).toEqual(variants.map(({ title }) => title));
     const runs = [document, ...document.pinned];
     for (const [i, original] of [savedFile.scenario, ...variants].entries()) {

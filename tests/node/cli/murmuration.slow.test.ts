@@ -67,9 +67,7 @@ it('opens a question with a replaced module from its link and from a first-forma
     murmuration('run', saved, '--json'),
   ]);
   expect(byLink.out).toContain('stepsRight');
-  const { notices, ...result } = JSON.parse(byFile.out);
-  expect(result).toEqual(JSON.parse(byLink.out));
-  expect(notices).toEqual([expect.stringContaining('its default has changed')]);
+  expect(JSON.parse(byFile.out)).toEqual(JSON.parse(byLink.out));
 });
 
 it('runs for the requested duration even after converging', async () => {

@@ -3,17 +3,23 @@
  * something that users store, add a row to a step's table, or a step to the list.
  */
 import type { RunSpec } from '../../../content/schema/document.ts';
+import { MODEL_REVISION } from '../savedFile.ts';
+import { withFormerDefaults } from './defaults.ts';
 import { withPresentParameters } from './parameters.ts';
 import { withPresentRoles } from './roles.ts';
 
 /** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
-type Step = (run: RunSpec, notices: string[]) => RunSpec;
+type Step = (run: RunSpec, notices: string[], revision: number) => RunSpec;
 
 /** Each step sees the result of those before it. */
-const STEPS: readonly Step[] = [withPresentParameters, withPresentRoles];
+const STEPS: readonly Step[] = [withPresentParameters, withPresentRoles, withFormerDefaults];
 
-export const migrateRun = <Run extends RunSpec>(run: Run, notices: string[] = []): Run =>
-  STEPS.reduce((current, step) => ({ ...current, ...step(current, notices) }), run);
+/** `revision` is that of the models when the run was stored. */
+export const migrateRun = <Run extends RunSpec>(
+  run: Run,
+  notices: string[] = [],
+  revision = MODEL_REVISION,
+): Run => STEPS.reduce((current, step) => ({ ...current, ...step(current, notices, revision) }), run);
 
 /** For a scenario that is stored without commands, as in the header of a study's table. */
 export const migrateScenario = (scenario: unknown): unknown =>
