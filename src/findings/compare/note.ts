@@ -7,8 +7,10 @@ import { scenarioDifferences } from '../../document/differences.ts';
 import { readOptionId } from '../../document/options.ts';
 import { withLiveValues } from '../../document/parameters.ts';
 import { nameSetting } from '../../document/shortNames.ts';
+import { isSwitchedOn } from '../../document/switches.ts';
 import { subjectOf } from '../curves/reading.ts';
 import { marginOf } from '../judge.ts';
+import { quote } from '../phrases.ts';
 import { usualMeasureId } from '../points/setup.ts';
 import type { Ranking, Row } from './ranking.ts';
 import type { ListedOption, RankingSetup } from './setup.ts';
@@ -83,6 +85,16 @@ export function noteLeaders(
     ranking,
     rows.filter(({ isTied }) => isTied),
   );
+}
+
+/** "“Drop outliers” is switched on." An example's remedy acts in every row, and can hide a design's weakness. */
+export function noteRemedies({ scaling: { catalog, document } }: RankingSetup): string | undefined {
+  const present = withLiveValues(document.scenario, document.commands);
+  const names = (document.display?.obstacles ?? []).flatMap(({ remedy }) =>
+    isSwitchedOn(catalog, present, remedy) ? quote(remedy.label) : [],
+  );
+  if (names.length === 0) return undefined;
+  return `${listOf(names)} ${names.length > 1 ? 'are' : 'is'} switched on.`;
 }
 
 export function noteTuning({ tuning }: Ranking, rows: readonly NotedRow[]): string {

@@ -1,9 +1,12 @@
 /** Chooses the price column of a list: what its designs spend differently to get their results. */
 import { extent } from 'd3';
 import { meanOf } from '../../analysis/statistics/interval.ts';
+import { familyAt } from '../../document/options.ts';
+import { findParameter } from '../../document/parameters.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 
 export const SENT = 'world.sent';
+const BYTES = 'world.bytes';
 export const LINK_CROSSINGS = 'world.sent:crossings';
 
 /** In the order of preference. */
@@ -13,7 +16,7 @@ const PRICES = [
   { metric: 'architecture.cost', label: 'Machine time' },
   { metric: 'environment.seconds', label: 'Time' },
   { metric: SENT, label: 'Messages' },
-  { metric: 'world.bytes', label: 'Bytes' },
+  { metric: BYTES, label: 'Bytes' },
 ];
 /** What a result costs where messages are the result itself. */
 const TIMES = [
@@ -48,11 +51,22 @@ function varies(values: readonly (number | undefined)[]): boolean {
   return max > MIN_SPREAD * min;
 }
 
-/** The first price that tells the rows apart, and that is not just their result in another unit. */
-export function choosePrice(scaling: ScalingSetup, rows: readonly Spending[]): Price | undefined {
+/** The first price that tells the rows of the list at `path` apart, and that is not just their result in another unit. */
+export function choosePrice(
+  scaling: ScalingSetup,
+  path: string,
+  rows: readonly Spending[],
+): Price | undefined {
   const known = rows.flatMap(({ outcomes, means }) =>
     outcomes && means ? { result: meanOf(outcomes), means } : [],
   );
+  // Under a sending limit, a setting that shrinks the messages lets more of them through, and would seem to cost more.
+  const isLimited = Boolean(
+    findParameter(scaling.catalog, scaling.document.scenario, 'network.bandwidth')?.value,
+  );
+  const sizes = known.map(({ means }) => (means[BYTES] ?? NaN) / (means[SENT] ?? NaN));
+  const bytes = listPrices(scaling).find(({ metric }) => metric === BYTES);
+  if (bytes && isLimited && !familyAt(path) && varies(sizes)) return bytes;
   // A design that routes its messages over several links would otherwise seem to send few.
   const isRouted = known.some(({ means }) => varies([means[SENT], means[LINK_CROSSINGS]]));
   return listPrices(scaling)
