@@ -1,6 +1,6 @@
 /**
- * Decides which run a control shows and sets. Edit selects a linked run, and the controls then show the settings that
- * this run has for itself. Selecting changes no run, so `findings` never reads the selection.
+ * The selected run is the one that the user has clicked or edits. The headline and Why? are about it, and the controls
+ * show the settings that it has for itself. Selecting changes no run and no curve.
  */
 import type { PlaygroundDocument } from '../content/schema/document.ts';
 import { runsOf } from './designs.ts';
@@ -16,16 +16,17 @@ export interface RunSetting {
   path: string;
 }
 
-/** The position of the selected run. It is 0 if no pinned run is selected. */
-export function locateSelected(catalog: Catalog, document: PlaygroundDocument): number {
+/** The position of the selected run. Undefined if none is selected, or if that run has left the screen. */
+export function locateSelected(catalog: Catalog, document: PlaygroundDocument): number | undefined {
   const { selected } = document.view;
-  if (selected === undefined) return 0;
-  return 1 + identify(catalog, document).pinned.findIndex(({ design }) => design === selected);
+  if (selected === undefined || document.pinned.length === 0) return undefined;
+  const run = runsOf(identify(catalog, document)).findIndex(({ design }) => design === selected);
+  return run < 0 ? undefined : run;
 }
 
-/** The same, except that a kept run is a snapshot, which no control edits. */
+/** The selected run, or else the current one. A kept run is a snapshot, which no control edits. */
 export function locateEdited(catalog: Catalog, document: PlaygroundDocument): number {
-  const run = locateSelected(catalog, document);
+  const run = locateSelected(catalog, document) ?? 0;
   return run > 0 && document.pinned[run - 1].linked ? run : 0;
 }
 

@@ -78,11 +78,17 @@ export function hasOtherExperiment(document: PlaygroundDocument): boolean {
   return original !== undefined && EXPERIMENT.some((key) => chosen[key] !== original.view.scaling?.[key]);
 }
 
-/** Leaves out how the user looks at the runs. The curve's experiment stays, since the headline must agree with it. */
+/** Leaves out how the user looks at the runs. The curve's experiment and the selected run stay, since the headline depends on them. */
 export function withoutViewChoices(document: PlaygroundDocument): PlaygroundDocument {
-  const { duration, charts, seeds, scaling } = document.view;
+  const { duration, charts, seeds, scaling, selected } = document.view;
   const original = originalOf(document);
-  const view = { ...(original?.view ?? { charts, seeds, scaling }), duration };
+  // A headline is about both of two runs, whichever is selected.
+  const isAboutSelected = selected !== undefined && document.pinned.length > 1 && showsCurve(document);
+  const view = {
+    ...(original?.view ?? { charts, seeds, scaling }),
+    duration,
+    ...(isAboutSelected && { selected }),
+  };
   const isReplotted = original && showsCurve(original) && hasOtherExperiment(document);
   return { ...document, view: isReplotted ? { ...view, scaling: { ...scaling, tile: true } } : view };
 }
@@ -126,8 +132,8 @@ export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocumen
   if (!original || original.view.duration !== document.view.duration) return false;
   if (original.pinned.length !== document.pinned.length || hasOtherExperiment(document)) return false;
   const runs = runsOf(document);
-  // The shipped headline would lack a name that the user has typed.
-  if (runs.some(({ name }) => name !== undefined)) return false;
+  // The shipped headline would lack a name that the user has typed, and is about no selected run.
+  if (runs.some(({ name }) => name !== undefined) || document.view.selected !== undefined) return false;
   const positions = original.pinned.length > 0 ? locateDesigns(document) : [0];
   return runsOf(original).every(
     (base, design) =>

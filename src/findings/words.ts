@@ -4,6 +4,7 @@ import { type CardFinding, type Evidence, namedSize, type Wording } from '../con
 import { runsOf } from '../document/designs.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
+import { locateSelected } from '../document/selectedRun.ts';
 import { wordContest } from './general/contestWords.ts';
 import { wordGeneral } from './general/headline.ts';
 import type { ScalingSetup } from './points/setup.ts';
@@ -37,6 +38,10 @@ const breaksDown = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): boo
       points.length < setup.axis.values.length || samples.some(({ violated }) => violated),
   ) && hasOutsideChanges(setup);
 
+/** An example's sentence about three or more designs need not mention the one that the user has selected. */
+const singlesOutRun = ({ catalog, document }: ScalingSetup): boolean =>
+  document.pinned.length > 1 && locateSelected(catalog, document) !== undefined;
+
 /** A card's answer, with the curves in the order in which it names them. */
 interface Card extends ExampleAnswer {
   ordered: readonly SimulatedCurve[];
@@ -45,6 +50,7 @@ interface Card extends ExampleAnswer {
 /** Undefined if the example has no words for these runs or this experiment. A kept run that is only a dot leaves them true. */
 function findCard(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Card | undefined {
   const { catalog, document, repeats } = setup;
+  if (singlesOutRun(setup)) return undefined;
   if (document.display?.alternatives && !drawnAlternatives(catalog, document)) return undefined;
   const pinned = document.pinned.filter((_, i) => !repeats.some(({ index }) => index === i + 1));
   const { answer, order } = lineupOf(catalog, repeats.length > 0 ? { ...document, pinned } : document);
@@ -114,8 +120,8 @@ export function wordFinding(
 }
 
 /** Whether the headline of these curves will be in general words, whatever their shapes. */
-export const hasGeneralWords = ({ catalog, document }: ScalingSetup): boolean =>
-  !lineupOf(catalog, document).answer?.word;
+export const hasGeneralWords = (setup: ScalingSetup): boolean =>
+  singlesOutRun(setup) || !lineupOf(setup.catalog, setup.document).answer?.word;
 
 /** The size that the headline of these curves names, for their chart to mark. Undefined until all are final. */
 export const findNamedSize = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): number | undefined =>

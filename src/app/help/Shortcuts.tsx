@@ -19,6 +19,7 @@ const shortcuts: Record<string, Record<string, readonly string[]>> = {
     'Switch view': ['1–7'],
     'Enlarge the view': ['F'],
     'Keep the run for comparison': ['P'],
+    'Make the headline be about the next design': ['D'],
     Undo: ['Ctrl+Z'],
     Redo: ['Ctrl+Shift+Z'],
     'Open a file': ['Ctrl+O'],

@@ -54,8 +54,10 @@ export interface Facts {
   designs: readonly Design[];
   /** The designs to compare, if the page asks about certain ones. */
   asked?: readonly Design[];
-  /** The design of the row that was ticked last in Compare. The headline is about it. */
+  /** The design of the row that was ticked last in Compare. The headline compares it with the visitor's. */
   ticked?: Design;
+  /** The design that the visitor has clicked. The headline compares it with the best of the others instead. */
+  selected?: Design;
   cost?: MetricLabel;
   /** The number of tasks after which the measure ends a run, if it does. */
   taskLimit?: number;

@@ -10,7 +10,7 @@ import { findShapeOfRuns, MAX_SETBACK } from '../shape.ts';
 import { type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
 import { type Design, type Facts, lackAt } from './facts.ts';
-import { asSentence, nameDesign, wordWhere } from './names.ts';
+import { nameDesign, wordPlace } from './names.ts';
 import { rangeOf, wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
 import {
   wordEnd,
@@ -49,19 +49,29 @@ function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
     .toSorted((a, b) => scoreOf(a) - scoreOf(b) || overallOf(a) - overallOf(b));
 }
 
-/** The ticked design and the visitor's. The best of the others take the place of either, if it does not compete. */
-function chooseCompared({ designs, ticked }: Facts, ranked: readonly Design[]): Design[] {
-  const wanted = ranked.filter((design) => design === ticked || design === designs[0]);
+/**
+ * The selected design, or else the ticked one and the visitor's. The best of the others fill the pair, also in place of
+ * a design that does not compete.
+ */
+function chooseCompared({ designs, ticked, selected }: Facts, ranked: readonly Design[]): Design[] {
+  const wanted = ranked.filter((design) => (selected ? [selected] : [ticked, designs[0]]).includes(design));
   const chosen = [...new Set([...wanted, ...ranked])].slice(0, 2);
   return ranked.filter((design) => chosen.includes(design));
 }
 
-/** That the best design is neither of the compared ones, and clearly ahead of both. */
-function wordLeader(facts: Facts, best: Design, compared: readonly Design[]): Wording | undefined {
-  const { at, rules } = facts;
-  const leadsBoth = compared.every((design) => isBetter(outcomesAt(best, at), outcomesAt(design, at), rules));
-  if (!leadsBoth || rules.isNeutral) return undefined;
-  return asSentence(say`${nameDesign(best)} leads both ${wordWhere(facts, [at])}.`);
+/** The figures of the best design and the worst, if either lies clearly beyond the two that are compared. */
+function wordLargestGap(
+  { at, rules, topic, selected }: Facts,
+  ranked: readonly Design[],
+  [better, worse]: readonly Design[],
+): Wording | undefined {
+  if (selected || ranked.length < 3) return undefined;
+  const ends = [ranked[0], ranked[ranked.length - 1]];
+  const leads = (a: Design, b: Design): boolean => isBetter(outcomesAt(a, at), outcomesAt(b, at), rules);
+  if (!leads(ends[0], better) && !leads(worse, ends[1])) return undefined;
+  const format = topic.formatRoughly ?? topic.format;
+  const [best, worst] = ends.map((one) => say`${nameDesign(one)} (${format(meanAt(one, at) ?? NaN)})`);
+  return say`${wordPlace(topic, at)}, the largest gap is between ${best} and ${worst}.`;
 }
 
 const withoutSizes = (design: Design, sizes: readonly number[]): Design => ({
@@ -145,8 +155,11 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   // The sentence on added faults is long, and with a contest it already fills the headline.
   const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
   const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];
+  const largestGap = wordLargestGap(facts, ranked, compared);
   // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
-  const whole = join([...before, wordLeader(facts, ranked[0], compared) ?? growth, ...after]);
+  const whole = join([...before, largestGap ?? growth, ...after]);
   const fits = before.length + after.length < MAX_SENTENCES && plainText(whole).length <= MAX_CHARACTERS;
+  // Where only one gap has room, it is the largest.
+  if (largestGap && !fits) return wordGeneral({ ...facts, selected: ranked.at(-1) });
   return { wording: fits ? whole : join([...before, ...after]), compared, contest };
 }

@@ -11,6 +11,7 @@ import { agentsIn } from '../../engine/contract/share.ts';
 import { locateLastTicked, runsOf } from '../../document/designs.ts';
 import { familyAt } from '../../document/options.ts';
 import { findParameter, isShare, ownerOf, withLiveValues } from '../../document/parameters.ts';
+import { locateSelected } from '../../document/selectedRun.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
 import { type Line, readFinding } from '../finding.ts';
@@ -186,15 +187,18 @@ export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]
   const at = least(sizes, (size) => Math.abs(size - wanted)) ?? wanted;
   const ordered = curves.toSorted((a, b) => a.variant.index - b.variant.index);
   const designs = dropGlosses(ordered.map((curve) => readDesign(setup, curve, at)));
-  const lastTicked = locateLastTicked(setup.document);
+  const designAt = (run?: number): Design | undefined =>
+    designs.find((_, i) => ordered[i].variant.index === run);
+  const selected = designAt(locateSelected(setup.catalog, setup.document));
   return {
     topic: topicOf(setup),
     rules: rulesOf(setup),
     sizes,
     at,
     designs,
-    asked: findAsked(setup, ordered, designs),
-    ticked: designs.find((_, i) => ordered[i].variant.index === lastTicked),
+    asked: selected ? undefined : findAsked(setup, ordered, designs),
+    ticked: designAt(locateLastTicked(setup.document)),
+    selected,
     sparedSizes: listSparedSizes(setup, sizes),
     cost: costAxisOf(variants[0]),
     taskLimit: Number(setup.measure.set?.['environment.limit'] ?? 0),

@@ -50,8 +50,8 @@ export function wordIgnoredLies(facts: Facts): Wording | undefined {
 }
 
 /** "Single agent is not ranked: a lone agent never lies." */
-export function wordUnranked({ designs, ticked }: Facts): Wording | undefined {
-  const design = ticked?.unranked ? ticked : designs.find(({ unranked }) => unranked);
+export function wordUnranked({ designs, ticked, selected }: Facts): Wording | undefined {
+  const design = [selected, ticked, ...designs].find((one) => one?.unranked);
   if (!design?.unranked) return undefined;
   return asSentence(say`${nameDesign(design)} is not ranked: ${asClause(design.unranked)}.`);
 }

@@ -10,9 +10,11 @@ import {
   goBackTo,
   removeRun,
   renameRun,
+  selectNext,
   selectRun,
   setLinked,
   setRunParameter,
+  toggleSelected,
 } from '../../../src/app/playground/store/pinning.ts';
 import { readControl } from '../../../src/app/playground/store/state.ts';
 import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
@@ -142,6 +144,44 @@ it('selects a run of a document that stores no ids, also after an edit', async (
   expect(locateSelected(catalog, controller.state.document)).toBe(1);
   await move('agents', 16);
   expect(locateSelected(catalog, controller.state.document)).toBe(1);
+});
+
+describe('a click on a name', () => {
+  const readSelected = ({ state }: PlaygroundController) => locateSelected(catalog, state.document);
+
+  it('selects any run, also the first, and a second click selects none', async () => {
+    const { controller } = await openExample('gossip');
+    const seen = [0, 1, 1].map((run) => {
+      toggleSelected(controller, run);
+      return readSelected(controller);
+    });
+    expect(seen).toEqual([0, 1, undefined]);
+    expect(encodeLink(controller.state.document)).toBe(encodeLink(findExample('gossip').document));
+  });
+
+  it('has a key that goes through the runs, and then selects none', async () => {
+    const { controller } = await openExample('gossip');
+    const seen = [1, 2, 3, 4].map(() => {
+      selectNext(controller);
+      return readSelected(controller);
+    });
+    expect(seen).toEqual([0, 1, undefined, 0]);
+  });
+
+  it('outlasts a new name, ends with its run, and returns with Undo', async () => {
+    const { controller, settle } = await openExample('gossip');
+    await toggleRow(controller, { path: 'protocol' }, 'plumtree');
+    toggleSelected(controller, 1);
+    renameRun(controller, 1, 'Mine');
+    await settle();
+    expect(readSelected(controller)).toBe(1);
+    removeRun(controller, 1);
+    await settle();
+    expect(readSelected(controller)).toBeUndefined();
+    controller.moveInHistory('undo');
+    await settle();
+    expect(readSelected(controller)).toBe(1);
+  });
 });
 
 it('gives a lesson’s reader the controls of the current run, whichever design its author edited', async () => {

@@ -270,9 +270,12 @@ describe('a ticked design', () => {
     expect(headlineOf(throughput, [grid, ring, star], { ticked: star })).toMatch(/^Grid beats Star /);
   });
 
-  it('shares the headline with a design that clearly leads both', () => {
+  it('shares the headline with the largest gap, if that is between other designs', () => {
     expect(headlineOf(throughput, [ring, grid, star], { ticked: star })).toBe(
-      'Ring beats Star at every size, by 2×. Grid leads both at 2 agents.',
+      'Ring beats Star at every size, by 2×. At 2 agents, the largest gap is between Grid (8) and Star (2).',
+    );
+    expect(headlineOf(throughput, [grid, star, ring], { ticked: ring })).toBe(
+      'Grid beats Ring at every size, by 2×. At 2 agents, the largest gap is between Grid (8) and Star (2).',
     );
     const close = lineOf('Grid', [4.1, 4.1]);
     expect(headlineOf(throughput, [ring, close, star], { ticked: star })).not.toContain('Grid');
@@ -283,6 +286,31 @@ describe('a ticked design', () => {
       /^Lies are not modelled for Grid, so it is not ranked\. Ring beats Star /,
     );
   });
+});
+
+describe('a selected design', () => {
+  const [grid, ring, star] = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
+
+  it('is compared with the best, whichever is the visitor’s or ticked', () => {
+    const text = headlineOf(throughput, [star, grid, ring], { ticked: star, selected: ring });
+    expect(text).toMatch(/^Grid beats Ring /);
+    expect(text).not.toContain('Star');
+  });
+
+  it('meets the second best if it leads', () => {
+    expect(headlineOf(throughput, [star, grid, ring], { selected: grid })).toMatch(/^Grid beats Ring /);
+  });
+
+  it('is said to tie with an equal leader', () => {
+    const twin = lineOf('Torus', [8, 8]);
+    expect(headlineOf(throughput, [star, grid, twin], { selected: twin })).toMatch(/^Grid and Torus tie /);
+  });
+});
+
+it('keeps the largest gap of three designs where only one gap has room', () => {
+  const lines = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
+  const caveat = `${'A long caveat '.repeat(12)}ends.`;
+  expect(headlineOf(throughput, lines, { caveat })).toBe(`Grid beats Star at every size, by 4×. ${caveat}`);
 });
 
 describe('warnings', () => {

@@ -11,7 +11,9 @@ const start = tweak(findExample('hidden-picture').document, 'agents', 16);
 it('speaks of the row that was ticked last', async () => {
   const both = tick(start, 'topology', 'ring', 'star');
   expect((await readState(both, [16])).text).toMatch(/^Grid beats Star /);
-  expect((await readState(tick(start, 'topology', 'star', 'ring'), [16])).text).toContain('Ring');
+  expect((await readState(tick(start, 'topology', 'star', 'ring'), [16])).text).toMatch(
+    /Ring.* the largest gap is between \w+ \(\d+%\) and Star \(\d+%\)\.$/,
+  );
   expect((await readState(tick(both, 'topology', 'star'), [16])).text).not.toContain('Star');
 });
 
@@ -20,6 +22,16 @@ it('keeps that row in a link', async () => {
   expect((await readState(loadLink(encodeLink(both)).document, [16])).text).toBe(
     (await readState(both, [16])).text,
   );
+});
+
+it('speaks of the selected run instead, also after a link, and of all once that run is unticked', async () => {
+  const both = tick(start, 'topology', 'star', 'ring');
+  const selected = { ...both, view: { ...both.view, selected: both.pinned[0].design } };
+  const { text } = await readState(loadLink(encodeLink(selected)).document, [16]);
+  expect(text).toMatch(/^\w+ beats Star /);
+  expect(text).not.toContain('largest gap');
+  const [rest, never] = [tick(selected, 'topology', 'star'), tick(start, 'topology', 'ring')];
+  expect((await readState(rest, [16])).text).toBe((await readState(never, [16])).text);
 });
 
 it('speaks of PBFT on the example of more failures', async () => {

@@ -1,7 +1,6 @@
 import { type ReactNode, useMemo } from 'react';
 import { say, type Wording } from '../../../content/examples/finding.ts';
 import { setUpReason } from '../../../findings/compare/reasons/setup.ts';
-import { hasGeneralWords } from '../../../findings/words.ts';
 import { simulatedCurves } from '../../../findings/curves/reading.ts';
 import { wordNote } from '../../../findings/general/note.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';
@@ -21,7 +20,7 @@ function useReason(scaling: Scaling): Wording | undefined {
   const { setup, results, isMeasuring } = useSmallCurveResults(scaling);
   const isReady = usePlayground('dragged') === null && !isMeasuring;
   const { pair, guarantee } = useMemo(() => {
-    if (!isReady || !hasGeneralWords(setup)) return {};
+    if (!isReady) return {};
     const curves = simulatedCurves(setup, results);
     return { pair: setUpReason(setup, curves), guarantee: wordNote(setup, curves).guarantee };
   }, [setup, results, isReady]);
@@ -57,7 +56,7 @@ function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
   );
 }
 
-/** The line under the headline while a row is ticked: the reason for the gap, or else the usual line. */
+/** The line under the headline while a row is ticked or a run selected: the reason for the gap, or else the usual line. */
 export function ReasonLine(): ReactNode {
   const { scaling, error } = useScaling();
   const isFromCurve = readsCurves(usePlayground('catalog'), usePlayground('document'));

@@ -1,8 +1,10 @@
-import { Pencil } from 'lucide-react';
+import { ChevronDown } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { useEditedRun, usePlayground } from '../context.ts';
+import { useController, usePlayground, useSelectedRun } from '../context.ts';
+import { useOffersAllControls } from '../host.ts';
+import { toggleSelected } from '../store/pinning.ts';
 
 const loadRunMenu = async () => (await import('./PinnedRuns.tsx')).RunMenu;
 
@@ -14,25 +16,34 @@ interface RunHeadingProps {
   editable: boolean;
 }
 
-/** A compared run's name, which opens its menu. A pencil marks the linked run whose own settings the controls show. */
+/** A compared run's name, which selects it, and its menu. */
 export function RunHeading({ run, name, note, editable }: RunHeadingProps): ReactNode {
+  const controller = useController();
   const isCompared = usePlayground('document').pinned.length > 0;
-  const isEdited = useEditedRun() === run && run > 0;
-  const label = isEdited ? (
-    <>
-      {name} <Pencil role="img" aria-label="being edited" />
-    </>
-  ) : (
-    name
-  );
+  const canSelect = useOffersAllControls() && isCompared;
+  const isSelected = useSelectedRun() === run;
   return (
-    <h2 className="playground-run-name" title={note}>
-      {editable && isCompared ? (
-        <Menu label={label} className="text-button">
-          <Lazy load={loadRunMenu} props={{ run }} />
-        </Menu>
+    <h2 className="playground-run-name" title={note} aria-label={name}>
+      {canSelect ? (
+        <button
+          type="button"
+          className="text-button"
+          aria-pressed={isSelected}
+          onClick={() => toggleSelected(controller, run)}
+        >
+          {name}
+        </button>
       ) : (
         name
+      )}
+      {editable && isCompared && (
+        <Menu
+          label={<ChevronDown aria-hidden />}
+          name={`Menu of ${name}`}
+          className="text-button run-menu-button"
+        >
+          <Lazy load={loadRunMenu} props={{ run }} />
+        </Menu>
       )}
     </h2>
   );

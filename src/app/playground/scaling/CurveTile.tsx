@@ -13,7 +13,8 @@ import './smallCurves.css';
 /** A title of more letters would take two lines in large type. A logarithmic axis adds ", log scale" to it. */
 const MAX_LARGE_TITLE = { linear: 30, log: 19 };
 
-interface CurveTileProps extends Pick<ChartProps, 'caption' | 'actions' | 'scrub' | 'onSelect'> {
+interface CurveTileProps
+  extends Pick<ChartProps, 'caption' | 'actions' | 'scrub' | 'onSelect' | 'onSelectLabel'> {
   curve: AnswerCurve;
   /** A row under the title. */
   field?: ReactNode;

@@ -24,8 +24,8 @@ export interface WhyProps {
 export function Why({ scaling, curves, chosen, evidence, isAsked }: WhyProps): ReactNode {
   const { cause, found } = evidence ? {} : explainCurve(scaling, chosen, curves);
   const general = cause && (curves.length > 1 ? `For “${chosen.label}”, ${asClause(cause)}` : cause);
-  const phrase = evidence?.phrase ?? say`${general || NO_CAUSE}`;
-  useSlidePart('explanation', phrase);
+  const phrase = evidence?.phrase ?? say`${general}`;
+  useSlidePart('explanation', evidence || cause ? phrase : undefined);
   if (!evidence && !cause) return isAsked && <p className="scaling-why">{NO_CAUSE}</p>;
   const remedy = found && findRemedy(scaling, chosen.variant, found);
   return (

@@ -2,8 +2,9 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
-import { useController, usePlayground, useRunLabels } from '../context.ts';
-import { useHost } from '../host.ts';
+import { useController, usePlayground, useRunLabels, useSelectedRun } from '../context.ts';
+import { useHost, useOffersAllControls } from '../host.ts';
+import { toggleSelected } from '../store/pinning.ts';
 
 const TURN_MS = 4000;
 
@@ -28,13 +29,16 @@ export function useRunTabs(runs: readonly number[], isTabbed: boolean): { shown?
   const labels = useRunLabels();
   const runStyle = useRunStyle();
   const hasSelection = usePlayground('selection') !== null;
+  const selected = useSelectedRun();
+  const canSelect = useOffersAllControls();
   const [choice, choose] = useState<number>();
-  const chosen = runs.find((run) => run === choice);
+  const chosen = runs.find((run) => run === (selected ?? choice));
   const turn = useTurn(
     runs.length,
     useHost().takesTurns === true && isTabbed && chosen === undefined && !hasSelection,
   );
-  const { store } = useController();
+  const controller = useController();
+  const { store } = controller;
   useEffect(() => {
     if (!isTabbed) return undefined;
     store.setState({ hasRunTabs: true });
@@ -42,6 +46,11 @@ export function useRunTabs(runs: readonly number[], isTabbed: boolean): { shown?
   }, [store, isTabbed]);
   if (!isTabbed) return {};
   const shown = chosen ?? runs[turn];
+  /** A tap shows a run, and a second one selects it. While a run is selected, the picture and the headline change together. */
+  function tap(run: number): void {
+    choose(run);
+    if (selected !== undefined || (canSelect && run === shown)) toggleSelected(controller, run);
+  }
   const tabs = (
     <div className="segments playground-run-tabs" role="group" aria-label="Design in the picture">
       {runs.map((run) => (
@@ -50,7 +59,7 @@ export function useRunTabs(runs: readonly number[], isTabbed: boolean): { shown?
           type="button"
           style={runStyle(run)}
           aria-pressed={run === shown}
-          onClick={() => choose(run)}
+          onClick={() => tap(run)}
         >
           {labels[run]}
         </button>

@@ -1,5 +1,6 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Difference } from '../../../document/differences.ts';
+import { locateSelected } from '../../../document/selectedRun.ts';
 import { explainFinding, hasGeneralWords } from '../../../findings/words.ts';
 import { withLaw } from '../../../findings/curves/reading.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';
@@ -29,7 +30,9 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
   const trials = useMemo(() => setUpTrials(setup), [setup]);
   const mechanism = useMemo(() => {
     if (!isReady) return undefined;
-    const current = curves.find(({ variant }) => variant.index === 0) ?? curves[0];
+    const current =
+      curves.find(({ variant }) => variant.index === (locateSelected(setup.catalog, setup.document) ?? 0)) ??
+      curves[0];
     const chosen = withLaw(setup, current, { predicts: false });
     return { scaling: setup, curves, chosen, evidence: explainFinding(setup, curves) };
   }, [setup, curves, isReady]);

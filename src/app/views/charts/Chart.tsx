@@ -1,8 +1,7 @@
 import { type MouseEvent, type ReactNode, useLayoutEffect, useRef, useState } from 'react';
 import { formatOnAxis } from './draw/axis.ts';
 import { chartLegend, chartTable, describeChart, describeValue, seriesLegendItem } from './draw/describe.ts';
-import { findLabelledSeries } from './draw/directLabels.ts';
-import { drawChart } from './draw/draw.ts';
+import { drawChart, findNamedSeries } from './draw/draw.ts';
 import { type ChartLayout, layOutChart, positionOf } from './draw/layout.ts';
 import { movePoint, nearestPoint, pointsInColumn } from './draw/pick.ts';
 import type { ChartPoint, ChartSpec } from './draw/types.ts';
@@ -134,7 +133,7 @@ export function Chart(props: ChartProps): ReactNode {
 
   const onClick = (event: MouseEvent): void => {
     if (scrubDrag.hasDragged()) return;
-    const labelled = findLabelledSeries(layout, pointerPosition(event, size));
+    const labelled = findNamedSeries(palette, layout, pointerPosition(event, size));
     if (labelled !== undefined && props.onSelectLabel) props.onSelectLabel(labelled);
     else select(pointAt(event));
   };

@@ -7,6 +7,8 @@ import { area, curveLinear, curveStepAfter, line, range, sort, sum } from 'd3';
 import { isRunColour, type Palette } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import {
+  contains,
+  type Point,
   AXIS_FONT,
   clamp,
   padRect,
@@ -19,7 +21,7 @@ import { LabelPlacer, writeWithin } from '../../drawing/draw/labels.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { drawAnnotations, drawGaps, drawGuides, drawValueLabels, placeGaps } from './annotations.ts';
 import { isPlottable, type Ticks } from './axis.ts';
-import { drawDirectLabels } from './directLabels.ts';
+import { findLabelledSeries, drawDirectLabels } from './directLabels.ts';
 import { shadeGap } from './gap.ts';
 import { drawGhostKey, drawGhosts, ghostKeyWidth, pointToGhost } from './ghosts.ts';
 import { drawValueGuides, listMarkedValues } from './guides.ts';
@@ -40,6 +42,8 @@ import { fillMarkerLane, withNamedMarkers } from './markerLabels.ts';
 import { decimate, type SeriesStyle, seriesStyle } from './series.ts';
 import type { ChartPoint, ChartSeries } from './types.ts';
 
+/** A click this many pixels beside a line's name still hits it. */
+const NAME_REACH = 4;
 const FADED_OPACITY = 0.45;
 const WHISKER_CAP = 4;
 const BAND_OPACITY = 0.15;
@@ -279,6 +283,27 @@ function drawProminentPoints(
   }
 }
 
+function placeLineLabels(
+  layout: ChartLayout,
+  styles: readonly SeriesStyle[],
+  lane: ReturnType<typeof fillMarkerLane>,
+): ReturnType<typeof layOutLineLabels> {
+  const taken = [...placeGaps(layout), ...lane].map(({ box }) => box);
+  return layOutLineLabels(layout, styles, taken);
+}
+
+/** The line whose name `drawChart` writes at a point, be that beside the line or in the margin. */
+export function findNamedSeries(palette: Palette, whole: ChartLayout, point: Point): number | undefined {
+  const lane = fillMarkerLane(whole);
+  const layout = withNamedMarkers(whole, lane);
+  const styles = layout.series.map((one, i) => seriesStyle(one, i, palette));
+  const hit = placeLineLabels(layout, styles, lane).find(
+    ({ place }) => place && contains(padRect(place.box, NAME_REACH), point),
+  );
+  const line = hit?.label.own.find((series) => series >= 0 && !layout.series[series].decoration);
+  return line ?? findLabelledSeries(layout, point);
+}
+
 /** Draws a laid-out chart. Labels that are placed earlier take precedence over later ones. */
 export function drawChart(
   surface: Surface,
@@ -290,8 +315,7 @@ export function drawChart(
   const layout = withNamedMarkers(whole, lane);
   const { plot, series, spec } = layout;
   const styles = series.map((one, i) => seriesStyle(one, i, palette));
-  const taken = [...placeGaps(layout), ...lane].map(({ box }) => box);
-  const lineLabels = layOutLineLabels(layout, styles, taken);
+  const lineLabels = placeLineLabels(layout, styles, lane);
   if (spec.shadesGap) shadeGap(surface, palette, layout, styles);
   drawAxes(surface, palette, layout);
   drawGuides(surface, palette, layout);
