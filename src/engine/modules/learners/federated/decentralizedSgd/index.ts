@@ -39,7 +39,7 @@ const TRACE_NAMES: TraceNames = {
 
 /**
  * Decentralized SGD (D-PSGD). In each round every agent averages its model with its neighbours', using
- * Metropolis weights, and takes one gradient step (see rounds.ts). With compression it becomes CHOCO-SGD
+ * Metropolis weights by default, and takes one gradient step (see rounds.ts). With compression it becomes CHOCO-SGD
  * (see choco.ts), extended here to resynchronize after a lost message.
  */
 export const decentralizedSgd = defineLearner<typeof params, State>({
