@@ -71,9 +71,18 @@ export const common = {
     label: 'Bandwidth',
     compareNotes: [
       {
-        lists: ['topology', 'protocol', 'protocol.mode'],
+        lists: ['protocol', 'protocol.mode'],
         text: 'Each agent has a sending limit',
         when: [{ key: 'network.bandwidth', not: 0 }],
+      },
+      // Under the whole list, readers would take it for the reason why a star loses.
+      {
+        lists: ['topology'],
+        text: 'Its links share a sending limit',
+        when: [
+          { key: 'network.bandwidth', not: 0 },
+          { key: 'topology', is: ['complete'] },
+        ],
       },
     ],
     zeroLabel: 'No limit',
