@@ -1,12 +1,12 @@
-/** Reads what the modules declare about the rows of Compare: a remark beside a result, or a reason to give none. */
-import type { CompareNote, RowCondition } from '../engine/contract/comparing.ts';
+/** Reads what the modules declare about the rows of Compare: a remark, a reason to give no result, or a weakness. */
+import type { CompareNote, RowCondition, Weakness } from '../engine/contract/comparing.ts';
 import { finderOf } from '../engine/contract/description.ts';
 import type { Value } from '../engine/contract/params.ts';
 import { holds } from '../engine/contract/prerequisites.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { guaranteeOf } from './guarantee.ts';
-import { familyAt, optionOf } from './options.ts';
+import { familyAt, moduleAt, optionOf } from './options.ts';
 import { type Catalog, findParameter, modulesOf, parametersOf, type ScenarioModule } from './parameters.ts';
 
 /** A row of one of Compare's lists. */
@@ -27,14 +27,29 @@ function readSetting(catalog: Catalog, scenario: Scenario, path: string): Value 
   return findParameter(catalog, scenario, path)?.value ?? optionOf(catalog, scenario, path);
 }
 
+function meets(
+  catalog: Catalog,
+  scenario: Scenario,
+  module: ScenarioModule,
+  condition: RowCondition,
+): boolean {
+  const { key } = condition;
+  const isOfModule = Object.hasOwn(module.description.params, key);
+  const value = readSetting(catalog, scenario, isOfModule ? `${module.path}.${key}` : key);
+  return value !== undefined && holds(condition, value);
+}
+
+/** The weaknesses that the list's compared module has in this row. */
+export function listWeaknesses(catalog: Catalog, { path, scenario }: RowContext): Weakness[] {
+  const module = moduleAt(catalog, scenario, path);
+  if (!module) return [];
+  const { weaknesses = [] } = module.description.profile ?? {};
+  return weaknesses.filter(({ when = [] }) => when.every((one) => meets(catalog, scenario, module, one)));
+}
+
 function listNotes(catalog: Catalog, { path, scenario, measure }: RowContext): CompareNote[] {
   return modulesOf(catalog, scenario).flatMap((module) => {
-    function isMet(condition: RowCondition): boolean {
-      const { key } = condition;
-      const isOfModule = Object.hasOwn(module.description.params, key);
-      const value = readSetting(catalog, scenario, isOfModule ? `${module.path}.${key}` : key);
-      return value !== undefined && holds(condition, value);
-    }
+    const isMet = (condition: RowCondition): boolean => meets(catalog, scenario, module, condition);
     return notesOf(module).filter(
       ({ lists, when = [], unless = [], measure: id }) =>
         lists.includes(path) &&

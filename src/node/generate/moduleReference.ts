@@ -1,5 +1,5 @@
 import { catalog } from '../../engine/catalog.ts';
-import type { CompareNote } from '../../engine/contract/comparing.ts';
+import type { CompareNote, Weakness } from '../../engine/contract/comparing.ts';
 import type { FamilyDescription } from '../../engine/contract/description.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Param } from '../../engine/contract/params.ts';
@@ -47,6 +47,9 @@ function defaultAndValues(param: Param): [string, string] {
 
 const describeNote = ({ text, isUnranked }: CompareNote): string =>
   `Compare may ${isUnranked ? 'leave a row unranked' : 'remark'}: “${text}”.`;
+
+const describeWeakness = ({ clause, test }: Weakness): string =>
+  `Compare may say that it is behind because ${clause}. Test: ${code(test.path)} ${test.value === undefined ? 'off' : `= ${test.value}`}.`;
 
 /** What a parameter declares for Compare, as sentences. */
 function describeForCompare(param: Param): string[] {
@@ -122,6 +125,7 @@ function familyBlocks({ family, label, help, parts }: FamilyDescription): string
       .filter((exception) => exception.modules.includes(`${family}.${module.id}`))
       .map(({ text }) => text),
     ...(module.profile?.compareNotes ?? []).map(describeNote),
+    ...(module.profile?.weaknesses ?? []).map(describeWeakness),
     `Source: ${catalog[family].get(module.id)?.source}`,
     ...listOnce(module.label, parameterColumns, parameterRows(module.params), listedBy),
     ...listOnce(module.label, metricColumns, module.metrics.map(metricRow), listedBy),

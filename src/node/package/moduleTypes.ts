@@ -5,7 +5,13 @@ export type { Board } from '../../engine/contract/board.ts';
 export type { Chance } from '../../engine/contract/chance.ts';
 export type { Channel } from '../../engine/contract/channel.ts';
 export type { Command, LearnerCommand } from '../../engine/contract/command.ts';
-export type { CompareNote, Knob, RowCondition } from '../../engine/contract/comparing.ts';
+export type {
+  CompareNote,
+  Knob,
+  RowCondition,
+  Weakness,
+  WeaknessTest,
+} from '../../engine/contract/comparing.ts';
 export type { Demand } from '../../engine/contract/demand.ts';
 export type { Entry } from '../../engine/contract/entry.ts';
 export type {

@@ -2,22 +2,31 @@ import { describe, expect, test } from 'vitest';
 import { meanOf } from '../../../src/analysis/statistics/interval.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { toggleOption } from '../../../src/document/comparison.ts';
+import { locateOption, toggleOption } from '../../../src/document/comparison.ts';
 import { withValue } from '../../../src/document/parameters.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { planLine } from '../../../src/findings/compare/line.ts';
+import { withChanges } from '../../../src/findings/compare/reasons/gap.ts';
 import type { ReasonSetup } from '../../../src/findings/compare/reasons/setup.ts';
 import { outcomesAt } from '../../../src/findings/curves/reading.ts';
 import { trialRunnerFor } from '../../../src/node/generate/exampleLists.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { catalog, tweak } from '../../app/playground/tweaks.ts';
 import { tick } from './lists.ts';
-import { readReason } from './reasons.ts';
+import { readReason, textOf } from './reasons.ts';
 
 const documentOf = (id: string) => examples.find((example) => example.id === id)!.document;
 
 const reasonOf = (id: string, path: string, ...rows: string[]) =>
   readReason(tick(documentOf(id), path, ...rows));
+
+/** Ticks the rows that are not on screen yet, and asks why the first is behind the second. */
+function askAbout(id: string, path: string, rows: [loser: string, leader: string]) {
+  const missing = rows.filter((row) => locateOption(catalog, documentOf(id), path, row) < 0);
+  const document = tick(documentOf(id), path, ...missing);
+  const [loser, leader] = rows.map((row) => locateOption(catalog, document, path, row));
+  return readReason(document, { loser, leader });
+}
 
 /** The example plots the time without a leader, which most rows lack, so a tick changes the measure. */
 function tickOnRaft(row: string) {
@@ -107,16 +116,6 @@ describe('a reason', () => {
     );
   });
 
-  test('is about the visitor’s run if that is behind, and blames waiting that a shorter period removes', async () => {
-    const { text, setup } = await reasonOf('small-world-gossip', 'protocol', 'flooding');
-    expect(text).toMatch(/^Gossip is behind because it waits before sending\./);
-    const { list, contenders } = setup!;
-    const eager = withValue(contenders[0].row.scenario, 'protocol.periodSeconds', 0.05);
-    const line = (await planLine(trialRunnerFor(list.scaling.document), list.scaling, eager))!;
-    const mean = meanOf(outcomesAt(await line.measure([line.at]), line.at));
-    expect(mean).toBeLessThan(1.5 * contenders[1].mean);
-  });
-
   test('names the time that a team loses', async () => {
     const { text, setup } = await reasonOf('larger-tasks', 'architecture', 'centralized');
     const teams = await rerun(setup, {}, ['architecture.timeWaiting', 'architecture.timeTotal']);
@@ -136,13 +135,127 @@ describe('a reason', () => {
   });
 });
 
+describe('a declared weakness', () => {
+  test.each([
+    [
+      'changing-picture',
+      'topology',
+      'star',
+      'watts-strogatz',
+      ['36%', '61%'],
+      'With equal weights',
+      ['51%', '62%'],
+    ],
+    [
+      'more-failures',
+      'protocol',
+      'two-phase-commit',
+      'raft',
+      ['66%', '94%'],
+      'Without crashes',
+      ['100%', '100%'],
+    ],
+    [
+      'erasure-coding',
+      'topology',
+      'tree',
+      'watts-strogatz',
+      ['97%', '100%'],
+      'Without packet loss',
+      ['100%', '100%'],
+    ],
+    [
+      'small-world-gossip',
+      'protocol.mode',
+      'pull',
+      'push',
+      ['31 s', '25 s'],
+      'With instant links',
+      ['23 s', '25 s'],
+    ],
+    [
+      'small-world-gossip',
+      'protocol',
+      'gossip',
+      'flooding',
+      ['25 s', '5 s'],
+      'With a round every 10 ms',
+      ['4.2 s', '5 s'],
+    ],
+  ])('on %s, the %s %s is behind %s', async (id, path, loser, leader, now, label, then) => {
+    const { reason } = await askAbout(id, path, [loser, leader]);
+    expect(reason?.rows.slice(0, 2)).toMatchObject([
+      { label: 'Now', figures: now, changes: [] },
+      { label, figures: then },
+    ]);
+  });
+
+  test('is that of the run asked about, against the best on screen', async () => {
+    const document = tick(documentOf('changing-picture'), 'topology', 'star', 'watts-strogatz');
+    const loser = locateOption(catalog, document, 'topology', 'star');
+    const { text, reason } = await readReason(document, { loser });
+    expect(text).toBe(
+      'Star is behind because its agents hear only the hub, and give little weight to a neighbour with so many links. ' +
+        'With equal weights, part of the gap closes: it has 51%, against 62% for Small world.',
+    );
+    expect(textOf(reason?.cause)).toBe(
+      'Its agents hear only the hub, and give little weight to a neighbour with so many links.',
+    );
+    expect(textOf(reason?.ruledOut)).toBe(
+      'Lifting the sending limit does not close the gap: Star has 37%, against 61% for Small world.',
+    );
+    expect(reason?.rows.map(({ label, changes }) => [label, changes])).toEqual([
+      ['Now', []],
+      ['With equal weights', [{ path: 'learner.weights', value: 'equal' }]],
+      ['No sending limit', [{ path: 'network.bandwidth', value: 0 }]],
+    ]);
+  });
+
+  test('is the visitor’s if their run is behind, and gives equal figures once', async () => {
+    expect((await reasonOf('more-failures', 'protocol', 'raft')).text).toBe(
+      'Two-phase commit is behind because it needs every agent’s vote, so any one crash stops it. Without crashes, both have 100%.',
+    );
+  });
+
+  test('has changes that leave alone a design without the parameter', async () => {
+    const { reason, setup } = await askAbout('small-world-gossip', 'protocol', ['gossip', 'flooding']);
+    const [gossip, flooding] = setup!.contenders.map(({ row }) => row.scenario);
+    const { changes } = reason!.rows[1];
+    expect(withChanges(catalog, gossip, changes).protocol).toMatchObject({ periodSeconds: 0.01 });
+    expect(withChanges(catalog, flooding, changes)).toBe(flooding);
+  });
+
+  test('is not stated where its test fails', async () => {
+    const document = tick(tweak(documentOf('changing-picture'), 'agents', 32), 'topology', 'star');
+    const { text, setup } = await readReason(document);
+    expect(setup).toBeDefined();
+    expect(text).not.toContain('equal weights');
+  });
+});
+
+test('the best design on screen gets no reason', async () => {
+  const document = tick(documentOf('changing-picture'), 'topology', 'star');
+  expect(await readReason(document, { loser: 0 })).toEqual({ text: '' });
+});
+
+test('an example’s own designs get a reason without a tick', async () => {
+  const { text } = await readReason(documentOf('gossip'), { loser: 1 });
+  expect(text).toMatch(/^Broadcast is behind because of the sending limit/);
+});
+
 describe('a clear lead gets no reason', () => {
   test.each([
-    ['if it only suffers from the example’s fault', 'self-healing', 'topology', 'tree'],
+    ['if it shares its weakness with the leader', 'gossip', 'protocol.mode', 'pull'],
     ['if its messages are the useful ones', 'talk', 'protocol', 'spanning-tree'],
     ['if its topology has another number of agents', 'gossip', 'topology', 'hypercube'],
   ])('%s', async (_, id, path, row) => {
     const { text, setup } = await reasonOf(id, path, row);
+    expect(setup).toBeDefined();
+    expect(text).toBe('');
+  });
+
+  test('if nothing sets Grid apart from Small world', async () => {
+    const { text, setup } = await askAbout('changing-picture', 'topology', ['grid', 'watts-strogatz']);
     expect(setup).toBeDefined();
     expect(text).toBe('');
   });

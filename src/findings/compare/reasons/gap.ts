@@ -1,12 +1,15 @@
 /** What the rules for a reason share: the runs of the two designs, and the means to run both again. */
 import { meanOf } from '../../../analysis/statistics/interval.ts';
 import type { MeasuredSample } from '../../../analysis/studies/scaling/quantity.ts';
-import type { Wording } from '../../../content/examples/finding.ts';
+import { say, type Wording } from '../../../content/examples/finding.ts';
+import { formatPlotted } from '../../../document/format.ts';
+import { type Catalog, findParameter, withValue } from '../../../document/parameters.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
+import { checkValue } from '../../../engine/contract/values.ts';
 import type { GraphShape } from '../../../engine/math/graphs/shape.ts';
 import { outcomesAt } from '../../curves/reading.ts';
 import { scoreDot } from '../../curves/scores.ts';
-import type { Rules } from '../../judge.ts';
+import { isBetter, type Rules } from '../../judge.ts';
 import type { PlannedPoint } from '../../points/point.ts';
 import type { ScalingSetup } from '../../points/setup.ts';
 import type { TrialRunner } from '../../why/trials.ts';
@@ -42,11 +45,45 @@ export interface Gap extends ReasonSetup {
   runs: Pair<Runs>;
 }
 
+/** A setting to change in both designs, such as "faults.0.enabled". */
+export interface Change {
+  path: string;
+  value: string | number | boolean;
+}
+
+/** Both designs, run again with some changes. */
+export interface Rerun {
+  /** Opens a sentence: "Without crashes". */
+  words: string;
+  changes: readonly Change[];
+  runs: Pair<Runs>;
+}
+
 /** What follows "Star is behind because". Undefined passes the gap on to the next rule. */
 export type Clause = Wording | undefined;
 
+export interface Cause {
+  /** What works against both designs, if the clause says how it hits the one behind: "the sending limit". */
+  obstacle?: string;
+  clause: Wording;
+  /** The runs in which the gap closed, if the rule has made any. */
+  test?: Rerun;
+}
+
 /** Ends the search. The rule has found or cannot exclude a cause, so a later rule would name a wrong one. */
-export const SAY_NOTHING: Wording = [];
+export const SAY_NOTHING: Cause = { clause: [] };
+
+/** Whether the scenario has such a parameter, which can take the value and has another. */
+export function canChange(catalog: Catalog, scenario: Scenario, { path, value }: Change): boolean {
+  const found = findParameter(catalog, scenario, path);
+  return found !== undefined && found.value !== value && checkValue(found.param, value, path) === null;
+}
+
+/** Two designs have different parameters, so each takes only the changes that apply to it. */
+export const withChanges = (catalog: Catalog, scenario: Scenario, changes: readonly Change[]): Scenario =>
+  changes
+    .filter((change) => canChange(catalog, scenario, change))
+    .reduce((changed, { path, value }) => withValue(changed, path, value), scenario);
 
 /** Undefined unless every seed has a result. */
 async function runDesign(
@@ -67,13 +104,16 @@ async function runDesign(
   return { point, sample, outcomes, mean: meanOf(outcomes) };
 }
 
-/** Runs both designs, with the same change to each. Undefined if either has no result. */
+/** Runs both designs, with the same changes to each. Undefined if either has no result. */
 export async function runPair(
   { runner, list, contenders }: Pick<Gap, 'runner' | 'list' | 'contenders'>,
-  change = (scenario: Scenario): Scenario => scenario,
+  changes: readonly Change[] = [],
 ): Promise<Pair<Runs> | undefined> {
+  const { scaling } = list;
   const [behind, ahead] = await Promise.all(
-    contenders.map(({ row }) => runDesign(runner, list.scaling, change(row.scenario))),
+    contenders.map(({ row }) =>
+      runDesign(runner, scaling, withChanges(scaling.catalog, row.scenario, changes)),
+    ),
   );
   return behind && ahead && [behind, ahead];
 }
@@ -82,4 +122,25 @@ export async function runPair(
 export function measureGap([behind, ahead]: Pair<Runs>, { better, isPercent }: Rules): number {
   const gap = isPercent ? ahead.mean - behind.mean : Math.log(ahead.mean / behind.mean);
   return better === 'more' ? gap : -gap;
+}
+
+/** The design that is behind must catch up. A gap that closes because the other one falls back proves nothing. */
+export function closesGap({ runs, rules }: Gap, without: Pair<Runs>, share: number): boolean {
+  const gap = measureGap(runs, rules);
+  const gain = measureGap([runs[0], without[0]], rules);
+  const isRealGain = isBetter(without[0].outcomes, runs[0].outcomes, rules);
+  return isRealGain && gain >= share * gap && measureGap(without, rules) <= (1 - share) * gap;
+}
+
+export function formatFigures([behind, ahead]: Pair<Runs>): Pair<string> {
+  const { unit } = behind.point.measure;
+  return [formatPlotted(behind.mean, unit), formatPlotted(ahead.mean, unit)];
+}
+
+/** "it has 97%, against 91% for Grid". */
+export function wordResults({ contenders }: Gap, runs: Pair<Runs>, subject = say`it`): Wording {
+  const isTime = runs[0].point.measure.kind === 'time';
+  const [behind, ahead] = formatFigures(runs);
+  if (behind === ahead) return say`both ${isTime ? 'take' : 'have'} ${behind}`;
+  return say`${subject} ${isTime ? 'takes' : 'has'} ${behind}, against ${ahead} for ${contenders[1].name}`;
 }

@@ -8,6 +8,7 @@ import { loadShipped } from './rankingJobs.ts';
 /** Their priority puts them behind the curve and the list. */
 export const reasonJobs = new TrialJobs<Wording, ReasonSetup>(
   async (runner, setup) =>
-    findReason({ ...runner, measureGraph, shipped: await loadShipped(setup.list) }, setup),
+    (await findReason({ ...runner, measureGraph, shipped: await loadShipped(setup.list) }, setup))
+      ?.sentence ?? [],
   'map',
 );

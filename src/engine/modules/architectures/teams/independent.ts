@@ -29,7 +29,16 @@ export const independent = defineTeam(
       'Simulated LLM agents each solve the whole task without communicating. Their answers are concatenated or put to a vote.',
     source:
       'Independent multi-agent system of arXiv:2512.08296; votes over answers as in Wang et al., Self-consistency, 2022.',
-    profile: { caveat: LATER_BENCHMARKS_MISS },
+    profile: {
+      caveat: LATER_BENCHMARKS_MISS,
+      weaknesses: [
+        {
+          clause: 'a liar’s vote counts as much as an honest one',
+          test: { words: 'Without dishonest agents', path: 'population.dishonest', value: 0 },
+          when: [{ key: 'voting', is: ['alike'] }],
+        },
+      ],
+    },
     demo: { ...independentDemo, rowValues: { voting: 'alike' } },
     params: { ...teamParams, ...sharingParams, ...aggregationParams, ...incentiveParams },
   },

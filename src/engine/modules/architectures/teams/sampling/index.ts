@@ -29,7 +29,16 @@ export const sampling = defineTeam<typeof params>(
       'Simulated LLM agents answer the same question separately. A vote, a checker, a stronger model or a debate decides.',
     source:
       'Votes as in Wang et al., Self-consistency, 2022; cascades as in Yue et al., arXiv:2310.03094; debate as in Liu et al., DyLAN, arXiv:2310.02170.',
-    profile: { assumptions },
+    profile: {
+      assumptions,
+      weaknesses: [
+        {
+          clause: 'its attempts tend to fail on the same tasks, where a vote cannot help',
+          test: { words: 'With independent errors', path: 'environment.correlationScale', value: 0 },
+          when: [{ key: 'strategy', is: ['vote'] }],
+        },
+      ],
+    },
     demo: samplingDemo,
     params,
   },

@@ -11,6 +11,7 @@
 // The protocol assumes stable storage. Here an agent that loses its disk gets the committed data back from an
 // archive, at no cost, but not its votes or decisions. A wiped coordinator can therefore break atomicity.
 
+import { NO_CRASHES } from '../../../../contract/comparing.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol, type Protocol } from '../../../../contract/protocol.ts';
 import {
@@ -90,7 +91,11 @@ export function createTwoPhaseCommit(overrides: Partial<Rules> = {}): Protocol<t
     words: '2PC, atomic commit, distributed transaction, XA, database, bank transfer',
     source:
       'J. Gray, Notes on data base operating systems, 1978; Gray & Lamport, Consensus on transaction commit, TODS 31(1), 2006, section 3.',
-    profile: { sendsToNeighbours: false, guarantee: 'none' },
+    profile: {
+      sendsToNeighbours: false,
+      guarantee: 'none',
+      weaknesses: [{ clause: 'it needs every agent’s vote, so any one crash stops it', test: NO_CRASHES }],
+    },
     demo: twoPhaseCommitDemo,
     params,
     timers,

@@ -1,10 +1,18 @@
+import { NO_LATENCY } from '../../../../contract/comparing.ts';
 import type { AlgorithmRule } from '../../../../contract/explanation.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { ValuesOf } from '../../../../contract/params.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields } from '../../shared/details.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
-import { contactLoss, mode, periodSeconds, randomNeighbour, timing } from '../../shared/gossipTiming.ts';
+import {
+  contactLoss,
+  mode,
+  periodSeconds,
+  randomNeighbour,
+  timing,
+  WAITS_FOR_ROUND,
+} from '../../shared/gossipTiming.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { type BitArray, HEADER_BYTES } from '../../shared/seenSet.ts';
 import {
@@ -82,7 +90,16 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
     'Each round, every agent compares digests with a random neighbour and missing updates are transferred.',
   words: 'reconciliation, replica synchronization, eventual consistency, Demers',
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.3.',
-  profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }] },
+  profile: {
+    hasTimers: [{ key: 'timing', is: ['poisson'] }],
+    weaknesses: [
+      WAITS_FOR_ROUND,
+      {
+        clause: 'it compares digests before it sends an update, which takes further trips',
+        test: NO_LATENCY,
+      },
+    ],
+  },
   demo: antiEntropyDemo,
   params,
   messages: [

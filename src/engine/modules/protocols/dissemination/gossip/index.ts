@@ -1,5 +1,7 @@
+import { NO_LATENCY } from '../../../../contract/comparing.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
+import { WAITS_FOR_ROUND } from '../../shared/gossipTiming.ts';
 import { describeUpdateSet } from '../../shared/inspectUpdates.ts';
 import { gossipDemo } from '../demos.ts';
 import { createExchangeHooks, createExchangeState, failedContactsMetric, roundsMetric } from '../exchange.ts';
@@ -41,7 +43,17 @@ export const gossip = defineProtocol<typeof params, GossipState>({
   words: 'epidemic protocol, push-pull, rumor spreading, dissemination, peer-to-peer, P2P',
   source:
     'Demers et al., PODC 1987; Karp, Schindelhauer, Shenker & Vöcking, FOCS 2000; Boyd et al. 2006 (random clocks).',
-  profile: { hasTimers: [{ key: 'timing', is: ['poisson'] }] },
+  profile: {
+    hasTimers: [{ key: 'timing', is: ['poisson'] }],
+    weaknesses: [
+      WAITS_FOR_ROUND,
+      {
+        clause: 'it must ask for each update, which takes a round trip',
+        test: NO_LATENCY,
+        when: [{ key: 'mode', is: ['pull'] }],
+      },
+    ],
+  },
   demo: gossipDemo,
   params,
   messages,
