@@ -3,7 +3,7 @@ import { type PlaygroundDocument, viewNames } from '../../content/schema/documen
 import { type ExampleVersion, exampleVersions } from '../../document/links/exampleVersions.ts';
 import { invalidField } from '../../document/links/fields.ts';
 import { fragmentOf, splitFragment } from '../../document/links/fragment.ts';
-import { findNamedExample, loadJson, loadLink } from '../../document/links/load.ts';
+import { findNamedExample, loadJson, loadLink, type LoadOptions } from '../../document/links/load.ts';
 import { MAX_UNPACKED_BYTES, unpackJson } from '../../document/links/packedJson.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { programsOf } from '../../engine/contract/program.ts';
@@ -84,9 +84,7 @@ function checkValues(
 }
 
 /** What loading a step needs from its lesson. */
-interface Context {
-  /** The revision of the simulator's models when the lesson was saved. Absent: the current one. */
-  revision?: number;
+interface Context extends Pick<LoadOptions, 'revision' | 'keepsView'> {
   report: (notice: string) => void;
   /** Reports something that only the lesson's author can act on. */
   warn: (warning: string) => void;
@@ -142,9 +140,11 @@ function checkExercise({ exercise, views }: WrittenStep, scenario: Scenario): vo
 }
 
 function loadPlayground(step: WrittenStep, context: Context): PlaygroundDocument {
-  const { revision, report } = context;
+  const { revision, keepsView, report } = context;
   const { document, notices } = withContext('playground', () =>
-    typeof step.playground === 'string' ? loadLink(step.playground) : loadJson(step.playground, { revision }),
+    typeof step.playground === 'string'
+      ? loadLink(step.playground, { keepsView })
+      : loadJson(step.playground, { revision, keepsView }),
   );
   const complete = completeScenario(normalizeScenario(document.scenario).scenario);
   requireKnown('views', step.views, viewNames);
@@ -236,7 +236,7 @@ function describeNamed(lesson: Lesson, written: readonly WrittenStep[]): LoadedL
   };
 }
 
-export function loadLesson(json: unknown): LoadedLesson {
+export function loadLesson(json: unknown, { keepsView }: Pick<LoadOptions, 'keepsView'> = {}): LoadedLesson {
   const { models: revision, ...fields } = readLessonFields(json);
   const notices: string[] = [];
   const stepIds = new Set<string>();
@@ -250,7 +250,7 @@ export function loadLesson(json: unknown): LoadedLesson {
       if (fields.tour) checkTourStep(step);
       const report = (notice: string): void => void notices.push(`${name}: ${notice}`);
       const warn = fields.teacherNotes === false ? () => {} : report;
-      return loadStep(step, { revision, report, warn });
+      return loadStep(step, { revision, keepsView, report, warn });
     });
   });
   const lesson = { ...fields, steps };
@@ -273,7 +273,10 @@ function parseJson(text: string): unknown {
   }
 }
 
-export async function loadLessonFile(file: File): Promise<LoadedLesson> {
+export async function loadLessonFile(
+  file: File,
+  options?: Pick<LoadOptions, 'keepsView'>,
+): Promise<LoadedLesson> {
   const text = await readFileText(file, MAX_UNPACKED_BYTES);
-  return withContext(file.name, () => loadLesson(parseJson(text)));
+  return withContext(file.name, () => loadLesson(parseJson(text), options));
 }

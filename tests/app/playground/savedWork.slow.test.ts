@@ -6,7 +6,9 @@ import { encodeLink } from '../../../src/document/links/link.ts';
 import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
-import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
+import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { loadLesson } from '../../../src/teaching/lessons/load.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import '../../../src/node/package/sandbox.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
@@ -126,6 +128,23 @@ describe('a link with a kept run', () => {
     await openLink(controller, encodeLink({ ...kept, ...changes }));
     expect(controller.clock.time).toBe(time);
   });
+});
+
+it('a lesson’s file with a former title opens that picture, and finds the progress of release 0.14', async () => {
+  const playground = { ...plain, view: { panel: 'Game tree' } };
+  const old = {
+    title: 'Trees',
+    steps: [1, 2].map((n) => ({ title: `Step ${n}`, text: 'Look.', playground })),
+  };
+  // Release 0.14 packed the lesson as it had loaded it, with that title.
+  const key = formerProgressKey(
+    packLesson(loadLesson(JSON.parse(encodeLessonFile(old)), { keepsView: true }).lesson),
+  );
+  writeInOtherTab(`murmuration.lesson-progress.${key}`, { step: 1, answers: {}, solved: {} });
+  await adoptFormerRecords();
+  const { progressKey, lesson } = await dropLesson(encodeLessonFile(old));
+  expect(lesson.steps[0].playground?.view.panel).toBe('Choice of game');
+  expect(currentProgress(progressKey).step).toBe(1);
 });
 
 describe('homework of release 0.7 on examples that have changed since', () => {

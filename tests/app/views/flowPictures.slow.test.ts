@@ -8,7 +8,6 @@ import { assignPlanks } from '../../../src/app/views/environment/draw/flow/bridg
 import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
 import type { FlowOf } from '../../../src/app/views/environment/draw/flow/shared.ts';
 import { readDescent } from '../../../src/app/views/environment/draw/flow/slope.ts';
-import { resolveTitle } from '../../../src/app/views/environment/draw/panels.ts';
 import { NetworkRunState } from '../../../src/app/views/network/draw/runState.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -118,10 +117,9 @@ describe('training', () => {
     expect(free.drawback?.text).toBe('Updates are stale');
   });
 
-  it('blames a crashed server, and opens under its former title', () => {
-    const { data, scene } = look('star', 1, { crashed: [0] });
+  it('blames a crashed server', () => {
+    const { scene } = look('star', 1, { crashed: [0] });
     expect(scene.note.text).toBe('The server is down');
-    expect(resolveTitle(data, 'First 12 workers')).toBe(scene.label);
   });
 });
 

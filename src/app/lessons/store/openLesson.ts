@@ -46,7 +46,8 @@ export async function openLesson(id: string): Promise<OpenedLesson> {
 
 /** Validates a lesson's file, and returns the id that opens it. Examples that it names stay names. */
 export async function packLessonFile(file: File): Promise<string> {
-  const loaded = await callEditor((editor) => editor.loadLessonFile(file));
+  // Releases up to 0.14 stored progress under a hash of this id, which a migrated view would change.
+  const loaded = await callEditor((editor) => editor.loadLessonFile(file, { keepsView: true }));
   reportNotices(loaded);
   return packLesson(loaded.named?.written ?? loaded.lesson);
 }

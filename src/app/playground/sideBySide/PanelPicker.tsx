@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { environmentPanels, resolveTitle } from '../../views/environment/draw/panels.ts';
+import { environmentPanels } from '../../views/environment/draw/panels.ts';
 import { usePalette } from '../../views/drawing/usePalette.ts';
 import { useController, usePlayground, useSession } from '../context.ts';
 import { MenuSelect } from '../../common/MenuItems.tsx';
@@ -10,7 +10,7 @@ import { ViewMenuItems } from '../../common/ViewMenuItems.tsx';
 export function PanelPicker(): ReactNode {
   const controller = useController();
   const { data } = useSession();
-  const panel = resolveTitle(data, usePlayground('document').view.panel ?? '');
+  const panel = usePlayground('document').view.panel ?? '';
   const palette = usePalette();
   // Joined, so that the options are rendered again only when the list changes.
   const joinedTitles = useStore(controller.clock.status, ({ time }) => {

@@ -1,11 +1,12 @@
 /**
- * The one place where stored runs get today's names, so that the engine and the page know no others. To rename
+ * The one place where stored documents get today's names, so that the engine and the page know no others. To rename
  * something that users store, add a row to a step's table, or a step to the list.
  */
-import type { RunSpec } from '../../../content/schema/document.ts';
+import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import { MODEL_REVISION } from '../savedFile.ts';
 import { withFormerDefaults } from './defaults.ts';
 import { withPresentParameters } from './parameters.ts';
+import { withPresentPictures } from './pictures.ts';
 import { withPresentRoles } from './roles.ts';
 
 /** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
@@ -20,6 +21,10 @@ export const migrateRun = <Run extends RunSpec>(
   notices: string[] = [],
   revision = MODEL_REVISION,
 ): Run => STEPS.reduce((current, step) => ({ ...current, ...step(current, notices, revision) }), run);
+
+/** Brings up to date how a document is shown. Its runs stay as they are. */
+export const migrateView = (document: PlaygroundDocument): PlaygroundDocument =>
+  withPresentPictures(document);
 
 /** For a scenario that is stored without commands, as in the header of a study's table. */
 export const migrateScenario = (scenario: unknown): unknown =>

@@ -108,7 +108,6 @@ export function choiceScene(games: readonly Game[], form: JointValues['form']): 
   return {
     kind: 'plot',
     label: 'Choice of game',
-    was: 'Game tree',
     caption: 'player 1 picks a game, then both move at once',
     isLabelled: true,
     showsFigure: true,

@@ -64,7 +64,6 @@ export const workersScene = (state: ParameterServerState, host: Host, values: Se
   kind: 'flow',
   layout: 'star',
   label: 'Workers',
-  was: 'First 12 workers',
   main: true,
   isLabelled: true,
   showsMessages: true,

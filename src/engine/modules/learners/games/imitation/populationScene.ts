@@ -149,7 +149,6 @@ export function populationScene(strategies: readonly number[], samples: Samples)
   return {
     kind: 'plot',
     label: 'Agents by strategy',
-    was: 'Share of agents',
     caption: `${formatRounded(defectors)} of ${formatRounded(strategies.length)} always defect`,
     main: true,
     isLabelled: true,

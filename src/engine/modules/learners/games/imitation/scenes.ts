@@ -100,7 +100,6 @@ function matchesScene({ latestMatches }: ImitationMemory, pairings: readonly Pai
   return {
     kind: 'matrix',
     label: 'Sample matches',
-    was: 'Latest match of each kind',
     columns: Array.from({ length: rounds }, (_, round) => `Round ${round + 1}`),
     hidesColumns: true,
     minWidth: 230,
