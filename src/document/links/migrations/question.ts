@@ -2,14 +2,14 @@
  * Up to release 0.14, a document that was saved from a question named it in `view.question`, and took its curve and
  * sliders from there. It keeps its runs, and now gets those settings itself.
  */
-import type { Question } from '../../content/questions/question.ts';
-import { allDesigns, listControls } from '../../content/questions/setting.ts';
-import { isObject, type JsonObject } from '../../engine/contract/values.ts';
-import { describe } from '../../engine/describe.ts';
-import { splitFragment } from './fragment.ts';
-import { displayOfQuestion, identityOfDesign, scalingOfQuestion } from './questionDocument.ts';
-import { parseQuestionLink } from './questionLink.ts';
-import { findQuestion } from './questionLookup.ts';
+import type { Question } from '../../../content/questions/question.ts';
+import { allDesigns, listControls } from '../../../content/questions/setting.ts';
+import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
+import { describe } from '../../../engine/describe.ts';
+import { splitFragment } from '../fragment.ts';
+import { displayOfQuestion, identityOfDesign, scalingOfQuestion } from '../questionDocument.ts';
+import { parseQuestionLink } from '../questionLink.ts';
+import { findQuestion } from '../questionLookup.ts';
 
 function withIdentity(question: Question, run: JsonObject): JsonObject {
   const design = allDesigns(question).find(({ label, formerLabel = label }) =>

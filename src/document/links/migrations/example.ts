@@ -2,11 +2,11 @@
  * A document names the example that it started from, but not which version. If that version simulated something else,
  * the present one's names, notes, headline and Try are not true of the document, so it keeps what its own version showed.
  */
-import { isObject } from '../../engine/contract/values.ts';
-import type { PlaygroundDocument } from '../../content/schema/document.ts';
-import { originalOf } from './exampleLink.ts';
-import { type ExampleVersion, exampleVersions } from './exampleVersions.ts';
-import { presetPaths } from '../../content/schema/presets.ts';
+import { isObject } from '../../../engine/contract/values.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { originalOf } from '../exampleLink.ts';
+import { type ExampleVersion, exampleVersions } from '../exampleVersions.ts';
+import { presetPaths } from '../../../content/schema/presets.ts';
 
 /** Each value in an object as "path=value", such as "topology.id=ring". */
 function listFacts(value: unknown, path: string): string[] {
