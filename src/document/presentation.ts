@@ -260,12 +260,28 @@ export function automaticHeading(catalog: Catalog, document: PlaygroundDocument)
 
 /** The automatic heading, with whatever the user has written in its place. */
 export function headingOf(catalog: Catalog, document: PlaygroundDocument): Heading {
-  const { title, about } = document.view;
+  const { title, about, hidesAnswer } = document.view;
+  const automatic = automaticHeading(catalog, document);
+  // An example's title, description and suggestion can each state its result.
+  const asked = {
+    title: automatic.question ?? automatic.title,
+    description: document.example === undefined ? automatic.description : '',
+  };
   return {
-    ...automaticHeading(catalog, document),
+    ...(hidesAnswer ? asked : automatic),
     ...(title && { title, question: title }),
     ...(about && { description: about }),
   };
+}
+
+/** A document that takes the place of `present`, with its answer hidden only if that one's is. */
+export function withAnswerAsIn(
+  present: PlaygroundDocument,
+  document: PlaygroundDocument,
+): PlaygroundDocument {
+  const { hidesAnswer } = present.view;
+  if (hidesAnswer === document.view.hidesAnswer) return document;
+  return { ...document, view: { ...document.view, hidesAnswer } };
 }
 
 /** The paths of a module's most useful sliders. */

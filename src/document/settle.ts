@@ -53,7 +53,9 @@ export function findChangeTime(document: PlaygroundDocument): number | undefined
     .concat(settings.filter(({ time }) => time > 0))
     .sort((a, b) => a.time - b.time);
   const change = changes.findLast((one) => one.do === 'set') ?? changes.at(0);
-  return change && view.time === undefined ? Math.max(view.start ?? 0, change.time) : undefined;
+  return change && view.time === undefined && !view.hidesAnswer
+    ? Math.max(view.start ?? 0, change.time)
+    : undefined;
 }
 
 /** The Scaling tab's choices that decide what is simulated and who wins. The others only present the results. */

@@ -12,15 +12,22 @@ const slider = (page: Page, name: string) => page.getByRole('slider', { name, ex
 
 const PATIENCE = { timeout: 45_000 };
 
-test('a question opens with its runs and its answer, and keeps them in a link @quick', async ({
+test('a bare question opens with its runs, shows its answer on request, and keeps both in a link @quick', async ({
   lab,
   page,
 }) => {
   await lab.open('leader');
   await expect(page.getByRole('img', { name: /^Network/ })).toHaveCount(3);
+  await expect(page).toHaveURL(/guess=first/);
+  await page.reload();
+  await expect(lab.button('Show the answer')).toBeVisible();
+  await expect(page.locator('.playground-result')).toHaveCount(0);
+  await lab.button('Show the answer').click();
   await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/, PATIENCE);
-  await slider(page, 'Servers').press('ArrowRight');
   await expect(page).toHaveURL(/#v2\./);
+  const shown = page.url();
+  await slider(page, 'Servers').press('ArrowRight');
+  await expect(page).not.toHaveURL(shown);
   await page.reload();
   await expect(slider(page, 'Servers')).toHaveAttribute('aria-valuetext', '13');
   await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/, PATIENCE);

@@ -1,14 +1,21 @@
 import { viewNames } from '../../content/schema/document.ts';
 import type { Step } from '../../teaching/lessons/lesson.ts';
-import { type Edit, type Host, type Part, usualParts, without } from '../playground/host.ts';
+import {
+  concealedParts,
+  type Edit,
+  type Host,
+  type Part,
+  resultParts,
+  usualParts,
+  without,
+} from '../playground/host.ts';
 
 /** A prediction conceals the run until it is answered. Then the reader waits for the run to give the verdict. */
 export type StepPhase = 'concealed' | 'waiting' | 'open';
 
-const results: Part[] = ['figures', 'curves', 'river'];
-const withheld: Record<StepPhase, Part[]> = {
-  concealed: [...results, 'viewMenu', 'status', 'playback'],
-  waiting: results,
+const withheld: Record<StepPhase, readonly Part[]> = {
+  concealed: concealedParts,
+  waiting: resultParts,
   open: [],
 };
 

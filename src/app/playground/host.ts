@@ -1,6 +1,6 @@
 /** Where the Playground is shown: the page, an embed, a lesson or the tour. Each host declares one `Host`. */
 import { createContext, use } from 'react';
-import type { ViewName, ViewSettings } from '../../content/schema/document.ts';
+import { type ViewName, viewNames, type ViewSettings } from '../../content/schema/document.ts';
 
 /** What a host may leave out. The picture and the card about a selection are always there. */
 export type Part =
@@ -89,6 +89,28 @@ export const documentParts: readonly Part[] = [...usualParts, 'heading', 'headli
 
 export const without = <T>(list: readonly T[], ...omitted: T[]): T[] =>
   list.filter((one) => !omitted.includes(one));
+
+/** The parts that state a result. */
+export const resultParts: readonly Part[] = ['figures', 'curves', 'river'];
+
+/** What a reader does without until they have made a guess: the results, and the means to play the run. */
+export const concealedParts: readonly Part[] = [...resultParts, 'viewMenu', 'status', 'playback'];
+
+const withoutPicture: readonly ViewName[] = ['charts', 'scaling', 'code'];
+
+/** A host while its document hides the answer. The headline's place holds the button that shows it. */
+export function concealAnswer(host: Host): Host {
+  const parts = without(host.parts, ...concealedParts, 'why', 'studies', 'figureTools', 'headline');
+  const hasPicture = without(host.views, ...withoutPicture).length > 0;
+  return {
+    ...host,
+    parts: [...parts, 'headline'],
+    edits: without(host.edits, 'actions', 'document'),
+    views: without(hasPicture ? host.views : viewNames, ...withoutPicture),
+    hasTabPerView: false,
+    hasShortcuts: false,
+  };
+}
 
 export const HostContext = createContext<Host | null>(null);
 

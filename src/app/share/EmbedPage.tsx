@@ -23,11 +23,11 @@ const loadReport = async () => (await import('./QuestionStage.tsx')).QuestionRep
 const embeddedSection = sectionOf(location.hash);
 
 function Title(): ReactNode {
-  const { title } = headingOf(usePlayground('catalog'), usePlayground('document'));
+  const { title, question = title } = headingOf(usePlayground('catalog'), usePlayground('document'));
   usePageTitle(title);
   return (
     <div className="playground-heading">
-      <h1>{title}</h1>
+      <h1>{question}</h1>
     </div>
   );
 }

@@ -1,14 +1,21 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { stageLink } from './store/links.ts';
+import { headingOf, showsTableAlone } from '../../document/presentation.ts';
+import { stageLink, withHiddenAnswer } from './store/links.ts';
 import type { CaptureProps } from '../common/capture.ts';
+import { Checkbox } from './Checkbox.tsx';
 import { ShareLinks } from './ShareLinks.tsx';
 import { StageOptions } from './StageOptions.tsx';
+import { useCatalog } from './useCatalog.ts';
 
 /** The Share dialog of the Playground and of questions. */
 export function ShareStage({ capture }: CaptureProps): ReactNode {
   const [stage, setStage] = useState(capture.stage);
-  const { playground, question } = stage;
+  const { playground: captured, question } = stage;
+  const [isHidden, setHidden] = useState(captured?.view.hidesAnswer === true);
+  const playground = useMemo(() => captured && withHiddenAnswer(captured, isHidden), [captured, isHidden]);
   const hash = useMemo(() => stageLink({ playground, question }), [playground, question]);
+  const catalog = useCatalog();
+  const title = catalog && playground ? headingOf(catalog, playground).title : capture.title;
   return (
     <div className="share-form">
       <StageOptions
@@ -16,10 +23,13 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
         time={capture.time}
         onChange={(patch) => setStage({ ...stage, ...patch })}
       />
+      {playground && !showsTableAlone(playground) && (
+        <Checkbox label="Hide the answer" checked={isHidden} onChange={setHidden} />
+      )}
       {playground?.view.unrunProgram && (
         <p className="muted">Your edits in the Code tab are included, as text that has not run.</p>
       )}
-      <ShareLinks title={capture.title} hash={hash} documents={[playground]} options={stage} />
+      <ShareLinks title={title} hash={hash} documents={[playground]} options={stage} />
     </div>
   );
 }

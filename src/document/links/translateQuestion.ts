@@ -183,6 +183,7 @@ export function translateQuestion(link: string, options: QuestionOptions = {}): 
     ...document.view,
     ...(chart && hasChart(describe(), document.scenario, chart) && { charts: [chart] }),
     ...chooseView(state, options.views ?? questionViews),
+    ...(state.isBare && { hidesAnswer: true }),
   };
   return { document: { ...document, view }, notices: state.problems };
 }

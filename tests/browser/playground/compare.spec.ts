@@ -89,6 +89,7 @@ test('a question lists its alternatives too, and is back after Undo and Done', a
   page,
 }) => {
   await playground.open('leader');
+  await playground.click('Show the answer');
   await expect(namesOf(page)).toHaveCount(3);
   await openList(page, 'Protocol');
   await expect(rowOf(page, 'PBFT').getByRole('cell').first()).toHaveText(/^\d/, PATIENCE);

@@ -54,6 +54,7 @@ test('an example under More shows the figures that its headline quotes', { tag: 
 
 test('a question shows its designs’ results like any comparison', async ({ playground, page }) => {
   await playground.open('gossip');
+  await playground.click('Show the answer');
   const figures = page.locator('.playground-pane .playground-number');
   await expect(figures.first()).toContainText('on average');
   await expect(page.locator('.playground-pane:has(.playground-mark)')).toHaveAccessibleName('Gossip');

@@ -31,8 +31,12 @@ import { LineField, SelectField, TextField } from './fields.tsx';
 function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog, tour);
-  // A step is its own start.
-  fresh.playground &&= { ...fresh.playground, start: undefined };
+  // A step is its own start, and hides its answer with a prediction.
+  fresh.playground &&= {
+    ...fresh.playground,
+    start: undefined,
+    view: { ...fresh.playground.view, hidesAnswer: undefined },
+  };
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
   const { views, controls, challenge, action, ...texts } = rest;

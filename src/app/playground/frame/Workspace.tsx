@@ -135,13 +135,13 @@ export function Workspace({ shape, text, ...content }: HostContent & { shape: Sh
   const hasMenu = parts.includes('viewMenu');
   const tabs = <Tabs {...views} />;
   const viewButtons = hasMenu && <div className="playground-toolbar" ref={setToolbar} />;
-  const bar = (hasMenu || listTabs(host, views).length > 1) && (
+  const bar = (hasMenu || isTextInBar || listTabs(host, views).length > 1) && (
     <>
       {isTextInBar && textAndSwitch}
       {isNarrow ? tabs : viewButtons}
       {isTextInBar && <FaultsMenu canAddModules={false} />}
       {hasMenu && <ViewMenu {...{ views, panels, isEditor, isNarrow }} slotRefs={menuSlotRefs} />}
-      {isEditor && hasRuns && !isNarrow && tab !== 'code' && <CompareMenu main={main} />}
+      {hasMenu && isEditor && hasRuns && !isNarrow && tab !== 'code' && <CompareMenu main={main} />}
       {isNarrow ? viewButtons : tabs}
     </>
   );

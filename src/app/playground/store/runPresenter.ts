@@ -45,8 +45,9 @@ export class RunPresenter {
     const { isRevision } = options;
 
     // These depend on the outgoing run and its clock, so they are read before either is changed.
-    const plays =
+    const wouldPlay =
       options.play ?? (isRevision ? playsWhenRevised(this.state, clock, view) : playsWhenOpened(view));
+    const plays = wouldPlay && !view.hidesAnswer;
     const stillAt = plays ? undefined : chooseStill(document, clock.time, options);
     const previousRun = isRevision ? this.findPreviousRun(document) : null;
 

@@ -1,0 +1,70 @@
+import type { Page } from '@playwright/test';
+import { findings } from '../axe.ts';
+import { expect, type PlaygroundDriver, test } from './fixture.ts';
+
+const QUESTION = 'How many doctors should see each patient?';
+
+/** The link that Share gives for the example, with its answer hidden. */
+async function shareHidden(playground: PlaygroundDriver): Promise<URL> {
+  const { page } = playground;
+  await playground.open('playground?example=doctors');
+  await playground.click('Share');
+  await page.getByRole('checkbox', { name: 'Hide the answer' }).check();
+  await expect(page.getByRole('textbox', { name: 'Embed code' })).toHaveValue(/title="How many doctors/);
+  const link = new URL(await page.getByRole('textbox', { name: 'Link' }).inputValue());
+  await page.goto('about:blank');
+  return link;
+}
+
+async function expectOnlyQuestion(page: Page): Promise<void> {
+  await expect(page.getByRole('button', { name: 'Show the answer' })).toBeInViewport();
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(QUESTION);
+  await expect(page.getByRole('heading', { level: 1 })).toBeInViewport();
+  await expect(page.locator('.playground canvas').first()).toBeVisible();
+  await expect(page).toHaveTitle(`${QUESTION} · Murmuration`);
+  await expect(page.locator('.playground-result, .small-curve, .track-winner')).toHaveCount(0);
+  await expect(page.locator('.playground')).not.toContainText(
+    /Better|wait too long|\d%|Why\?|When\?|Compare|Scaling|Try/,
+    { useInnerText: true },
+  );
+}
+
+test('a shared link keeps its answer back until it is asked for', async ({ playground, page }) => {
+  await page.goto(String(await shareHidden(playground)));
+  await expectOnlyQuestion(page);
+  expect(await findings(page)).toEqual([]);
+
+  const shared = page.url();
+  await page.getByRole('slider', { name: 'Clinicians' }).press('ArrowRight');
+  await expect(page).not.toHaveURL(shared);
+  await page.reload();
+  await expectOnlyQuestion(page);
+  await playground.click('Share');
+  await expect(page.getByRole('checkbox', { name: 'Hide the answer' })).toBeChecked();
+  await page.keyboard.press('Escape');
+
+  await playground.click('Present');
+  await expect(page.locator('.present-stage')).toBeVisible();
+  await expectOnlyQuestion(page);
+  const hidden = page.url();
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  await playground.button('Show the answer').click();
+  await expect(page.locator('.playground-result[data-stale=false]')).toContainText(/opinion/);
+  await expect(page.locator('.small-curve')).toBeVisible();
+  await expect(playground.button('Pause')).toBeVisible();
+  await expect(page).not.toHaveURL(hidden);
+  await page.reload();
+  await expect(page.locator('.playground-result')).toContainText(/opinion/);
+});
+
+test('a restricted embed keeps its question, on a laptop and on a phone', async ({ playground, page }) => {
+  const link = await shareHidden(playground);
+  link.search = '?embed&views=scaling&controls=';
+  await page.goto(String(link));
+  await expectOnlyQuestion(page);
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expectOnlyQuestion(page);
+  await playground.button('Show the answer').click();
+  await expect(page.locator('.playground-result[data-stale=false]')).toContainText(/opinion/);
+  await expect(page.getByRole('heading', { level: 1 })).toHaveText(QUESTION);
+});
