@@ -128,6 +128,30 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
 export const subjectOfHeadline = (document: PlaygroundDocument, until?: number): PlaygroundDocument =>
   isAltered(document) ? withoutViewChoices(document) : settle(withoutViewChoices(document), until);
 
+/** Everything that a headline can be about: the runs with their actions, the experiment and the selected design. */
+function listSubjects(document: PlaygroundDocument): unknown[] {
+  const { scaling, duration, measured, studies, selected } = document.view;
+  return [
+    document.pinned.length,
+    ...runsOf(document).flatMap(({ scenario, commands }) => [scenario, commands]),
+    ...EXPERIMENT.map((key) => scaling?.[key]),
+    duration,
+    measured,
+    studies === true,
+    selected,
+  ];
+}
+
+/**
+ * Whether `after` still has the headline that the user typed for `before`, although its settings differ. An edit passes
+ * on the very same object, whereas a link with equal words brings its own.
+ */
+export function outdatesHeadline(before: PlaygroundDocument, after: PlaygroundDocument): boolean {
+  if (!after.view.headline || after.view.headline !== before.view.headline) return false;
+  const subjects = listSubjects(after);
+  return listSubjects(before).some((subject, index) => !isSameValue(subject, subjects[index]));
+}
+
 /** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */
 export function hasDefaultSettings(catalog: Catalog, document: PlaygroundDocument): boolean {
   const original = originalOf(document);

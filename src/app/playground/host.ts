@@ -41,6 +41,8 @@ export type Edit =
   | 'actions'
   /** A picture or a card may restart the run with another scenario. */
   | 'scenario'
+  /** Typing over the headline. */
+  | 'headline'
   /** All of the document: its title, modules, network and schedule. */
   | 'document';
 

@@ -45,6 +45,20 @@ test('a phone’s page downloads as a whole slide, and plays on', async ({ playg
   await expect(page.getByRole('button', { name: 'Pause', includeHidden: true })).toBeAttached();
 });
 
+test('a slide has the author’s own headline, as plain text', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('playground?example=small-world-gossip');
+  await playground.button('Write your own headline').click();
+  await page.getByRole('textbox', { name: 'Headline' }).fill('<i>Shortcuts</i> & rings');
+  await page.keyboard.press('Enter');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  expect(await readSlide(page)).toMatch(
+    /^Do a few shortcuts[^.]*<i>Shortcuts<\/i> & rings\s+\(author’s words\)/,
+  );
+});
+
 test('a challenge’s slide has the goal’s region, and no headline', async ({ playground, page }) => {
   await watchSlide(page);
   await playground.open('lessons/gossip/5');

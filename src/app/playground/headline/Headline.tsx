@@ -1,8 +1,13 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { Pencil } from 'lucide-react';
+import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
+import { useCommand } from '../../common/commands.ts';
+import { Lazy } from '../../common/Lazy.tsx';
+import { useAllows } from '../host.ts';
 import { useSlidePart } from '../slideParts.ts';
 import { useSource } from '../source.ts';
 import { useController } from '../context.ts';
@@ -12,6 +17,10 @@ import './result.css';
 
 /** About as many letters as two lines hold on a laptop. A longer headline gets smaller type. */
 const MAX_LARGE_LETTERS = 128;
+
+const TYPE_LABEL = 'Write your own headline';
+
+const loadField = async () => (await import('./HeadlineField.tsx')).HeadlineField;
 
 interface HeadlineProps {
   headline: AnswerHeadline;
@@ -30,33 +39,72 @@ function useReportNamedRuns({ wording, isStale }: AnswerHeadline): void {
   }, [store, wording, isSettled]);
 }
 
+/** The user's words in place of the measured ones, which stay in the tooltip. */
+const typeOver = (measured: AnswerHeadline, text: string): AnswerHeadline => ({
+  wording: [{ text }],
+  remark: '(author’s words)',
+  method: `Measured: ${plainText(measured.wording)}`,
+  isStale: false,
+});
+
 /** The answer in words, whatever its source. It is dimmed until that of new settings is known. */
-export function Headline({ headline, className = '', children }: HeadlineProps): ReactNode {
-  const { wording, remark, basis, method, isStale, progress } = headline;
+export function Headline({ headline: measured, className = '', children }: HeadlineProps): ReactNode {
   const controller = useController();
+  const typed = useStore(controller.store, ({ document }) => document.view.headline?.text);
+  const headline = useMemo(() => (typed ? typeOver(measured, typed) : measured), [measured, typed]);
+  const { wording, remark, basis, method, isStale, progress } = headline;
   const text = plainText(wording);
-  const isOnSlide = useSlidePart('headline', headline);
+  // A slide waits for the measured headline too, since its figures come from the same runs.
+  const isOnSlide = useSlidePart('headline', measured.isStale ? measured : headline);
   useEffect(
     () => (isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
     [controller, text, isStale, isOnSlide],
   );
-  useReportNamedRuns(headline);
+  useReportNamedRuns(measured);
+  const canType = useAllows('headline') && !isOnSlide;
+  const [isTyping, setTyping] = useState(false);
+  const pencil = useRef<HTMLButtonElement>(null);
+  useCommand(canType ? { label: TYPE_LABEL, keywords: 'slide, title', run: () => setTyping(true) } : null);
+  /** A click on a link, or one that ends a selection, starts no edit. */
+  function typeOnClick({ target }: MouseEvent): void {
+    if (canType && !(target as Element).closest('a, button') && !getSelection()?.toString()) setTyping(true);
+  }
+  function onClose(hasFocus: boolean): void {
+    // The field goes first, or it would take the loss of focus as a wish to save.
+    flushSync(() => setTyping(false));
+    if (hasFocus) pencil.current?.focus();
+  }
   // A screen reader would read a standing title after every piece of the sentence.
   const [isPointedAt, setPointedAt] = useState(false);
   const updating = progress ? `being updated… ${Math.floor(100 * progress)}%` : 'being updated…';
   return (
+    // oxlint-disable-next-line jsx-a11y/click-events-have-key-events, jsx-a11y/no-noninteractive-element-interactions -- the keyboard has the pencil
     <p
       className={`playground-result ${className}`}
       data-stale={isStale}
       data-long={text.length > MAX_LARGE_LETTERS}
       data-basis={isStale && (text || progress) ? updating : basis}
       title={isPointedAt ? method : undefined}
+      onClick={typeOnClick}
       onPointerEnter={() => setPointedAt(true)}
       onPointerLeave={() => setPointedAt(false)}
     >
       <Phrase phrase={wording} />
       {remark && <span className="muted"> {remark}</span>}
-      {children}
+      {!typed && children}
+      {canType && (
+        <button
+          ref={pencil}
+          type="button"
+          className="icon-button"
+          aria-label={TYPE_LABEL}
+          title={TYPE_LABEL}
+          onClick={() => setTyping(true)}
+        >
+          <Pencil />
+        </button>
+      )}
+      {isTyping && <Lazy load={loadField} props={{ measured: plainText(measured.wording), onClose }} />}
     </p>
   );
 }

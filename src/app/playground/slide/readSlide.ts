@@ -75,7 +75,7 @@ export function readSlide(sources: SlideSources): Slide {
   return {
     palette,
     question,
-    headline: parts.mapTitle ? { wording: parts.mapTitle } : headline,
+    headline: parts.mapTitle && !document.view.headline ? { wording: parts.mapTitle } : headline,
     cause: parts.cause?.wording,
     pictures,
     headers: listHeaders(pictures, sources),

@@ -28,6 +28,7 @@ const substanceOf = ({ scenario, commands, name, pinned, aside, view }: Playgrou
   aside,
   view.title,
   view.about,
+  view.headline,
   view.measured,
   view.table,
 ];
@@ -48,7 +49,7 @@ function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown
     .map(({ value }) => value);
   const drawing = commands.filter((command) => command.do === 'place');
   const names = [document, ...pinned].map(({ name }) => name);
-  return [...values, ...drawing, ...names, view.title, view.about, view.measured].filter(
+  return [...values, ...drawing, ...names, view.title, view.about, view.headline, view.measured].filter(
     (one) => one !== undefined,
   );
 }
