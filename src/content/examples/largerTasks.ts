@@ -91,7 +91,6 @@ export const largerTasksExamples = defineExamples([
     suggestion: 'lengthen the fixed chain to 10 steps.',
     action: { set: { [CHAIN]: 10 } },
     nameRun(setting, others) {
-      // A link of release 0.7 compares teams of different sizes.
       const agents = Number(setting('agents'));
       if (others.some((other) => other('agents') !== agents)) return count(agents, 'agent');
       return hasFixedChain({ setting }) ? 'Fixed chain' : 'Growing chain';

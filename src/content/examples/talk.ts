@@ -87,13 +87,6 @@ export const talkExamples = defineExamples([
       [SOURCES]: [0.1, 0.25, 0.5, 0.75, 1],
     },
     curveRanges: { messages: [0, 1000] },
-    // In links of release 0.7, the hub is gossip on a star.
-    nameRun: (setting, others) =>
-      setting('topology.id') === 'star' &&
-      ![setting, ...others].some((one) => one(BUNDLING)) &&
-      setting('protocol.id') === 'gossip'
-        ? 'Hub'
-        : undefined,
     stillAt: 5,
     slidersReplayFrom: 0,
     hasRealAlternatives: true,

@@ -14,8 +14,6 @@ export interface Network<P extends Params = Params> extends Entry<P> {
    * of the first `count` uniform numbers, at most 64, with exactly the latency that `draw` would return.
    */
   quantiles?(values: ValuesOf<P>, numbers: Float64Array, count: number): void;
-  /** Accepted for compatibility and never called. Implement `quantiles` instead. */
-  drawMany?(values: ValuesOf<P>, chance: Chance, count: number, into: Float64Array): void;
   /** Mean latency of one hop, in seconds. */
   mean(values: ValuesOf<P>): number;
   /** True if every message takes the same time, so that arrivals come in the order of sending. */

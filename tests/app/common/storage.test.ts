@@ -10,10 +10,9 @@ const program = { family: 'protocol', source: 'edited', base: 'original' } as co
 vi.useFakeTimers({ toFake: ['Date'] });
 
 describe('stored records', () => {
-  const open = (prefix: string) =>
-    storedRecords<object>(prefix, ({ size }) => size !== undefined, { unit: 'm' });
+  const open = (prefix: string) => storedRecords<object>(prefix, ({ size }) => size !== undefined);
 
-  it('load in the order of their ids, with defaults, and without damaged or foreign ones', () => {
+  it('load in the order of their ids, without damaged or foreign ones', () => {
     const items = {
       'a.2': '{"size":2,"unit":"s"}',
       'a.1': '{"size":1}',
@@ -23,7 +22,7 @@ describe('stored records', () => {
     };
     for (const [key, text] of Object.entries(items)) localStorage.setItem(key, text);
     expect([...open('a.').store.getState()]).toEqual([
-      ['1', { size: 1, unit: 'm' }],
+      ['1', { size: 1 }],
       ['2', { size: 2, unit: 's' }],
     ]);
   });

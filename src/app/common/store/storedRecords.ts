@@ -9,14 +9,9 @@ export interface StoredRecords<T> {
 
 /**
  * Records in localStorage, one key each, kept in step across tabs.
- * `defaults` fills in fields that earlier releases did not store.
  * Unlike IndexedDB it writes synchronously, so the last keystroke before a reload is kept.
  */
-export function storedRecords<T>(
-  prefix: string,
-  isValid: (json: JsonObject) => boolean,
-  defaults: Partial<T> = {},
-): StoredRecords<T> {
+export function storedRecords<T>(prefix: string, isValid: (json: JsonObject) => boolean): StoredRecords<T> {
   const store = createStore<ReadonlyMap<string, T>>(() => new Map());
 
   function update(id: string, record: T | null): void {
@@ -30,10 +25,7 @@ export function storedRecords<T>(
     if (!key?.startsWith(prefix)) return;
     try {
       const json: unknown = JSON.parse(localStorage.getItem(key) ?? 'null');
-      update(
-        key.slice(prefix.length),
-        isObject(json) && isValid(json) ? ({ ...defaults, ...json } as T) : null,
-      );
+      update(key.slice(prefix.length), isObject(json) && isValid(json) ? (json as T) : null);
     } catch {
       // A damaged record stays in storage and does not affect the others.
     }
