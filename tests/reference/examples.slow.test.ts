@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { exampleVersions, runsKey } from '../../src/document/links/exampleVersions.ts';
+import { versionOf } from '../../src/document/links/exampleLink.ts';
+import { exampleVersions } from '../../src/document/links/exampleVersions.ts';
 import { loadJson } from '../../src/document/links/load.ts';
 import { examples } from '../../src/content/examples/index.ts';
 
@@ -13,7 +14,7 @@ describe('the versions of examples that are kept for earlier work', () => {
     for (const { id, question, description, document } of examples) {
       const versions = updated[id] ?? [];
       const latest = versions.at(-1);
-      if (!latest || runsKey(latest.document) !== runsKey(document))
+      if (!latest || versionOf(latest.document) !== versionOf(document))
         updated[id] = [...versions, { edition, question, description, document }];
     }
     const entries = Object.keys(updated)

@@ -3,6 +3,7 @@ import { defaultExample, examples } from '#examples';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { yourSystem } from '../../content/yourSystem/yourSystem.ts';
 import { splitFragment, YOUR_SYSTEM_LINK } from './fragment.ts';
+import { hashText } from './longTexts.ts';
 
 /** The URL fragment of an unchanged example, without the "#". */
 export const exampleLink = (id: string): string => `playground?example=${id}`;
@@ -68,6 +69,15 @@ export const exampleOf = ({ example, display }: PlaygroundDocument): Example | u
 /** That example's document, as it ships. */
 export const originalOf = (document: PlaygroundDocument): PlaygroundDocument | undefined =>
   exampleOf(document)?.document;
+
+/**
+ * Names a version of an example by what it simulates, compares and checks. How it is shown is left out. Links store the
+ * result, so the form of what is hashed must not change.
+ */
+export function versionOf({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
+  const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
+  return hashText(JSON.stringify([label, scenario, commands, runs, view.check]));
+}
 
 /** A document that names an example and has no display settings gets the example's. */
 export function resolveDisplay(document: PlaygroundDocument): PlaygroundDocument {

@@ -1,6 +1,5 @@
 /** Examples change, but links, lessons and students' results that were made with them live on. */
 import type { Example } from '../../content/examples/example.ts';
-import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import record from './exampleVersions.json' with { type: 'json' };
 
 export interface ExampleVersion extends Pick<Example, 'question' | 'description' | 'document'> {
@@ -15,9 +14,3 @@ export interface ExampleVersion extends Pick<Example, 'question' | 'description'
 export const exampleVersions = record as unknown as Readonly<
   Partial<Record<string, readonly ExampleVersion[]>>
 >;
-
-/** What an example simulates, compares and checks, as a text. How it is shown is left out. */
-export function runsKey({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
-  const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
-  return JSON.stringify([label, scenario, commands, runs, view.check]);
-}

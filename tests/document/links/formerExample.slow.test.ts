@@ -1,7 +1,13 @@
 import { describe, expect, it } from 'vitest';
-import { exampleOf, omitDefaultDisplay, originalOf } from '../../../src/document/links/exampleLink.ts';
+import {
+  exampleOf,
+  omitDefaultDisplay,
+  originalOf,
+  versionOf,
+} from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
-import { loadLink } from '../../../src/document/links/load.ts';
+import { loadJson, loadLink } from '../../../src/document/links/load.ts';
+import { exampleVersions } from '../../../src/document/links/exampleVersions.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
@@ -35,6 +41,25 @@ describe('a link of release 0.7', () => {
 
   it('gets the present example if only a slider’s default has moved', () =>
     expect(exampleOf(open('trust'))?.id).toBe('trust'));
+});
+
+describe('a stored version of the example', () => {
+  const [first] = exampleVersions.talk!;
+  const present = examples.find(({ id }) => id === 'talk')!.document;
+
+  it('keeps a new link with the present example, however much it resembles an earlier one', () => {
+    expect(originalOf(loadJson(first.document).document)).toBeUndefined();
+    expect(share(first.document).notices).toEqual([]);
+    expect(originalOf(share(first.document).document)).toBe(present);
+  });
+
+  it('gives its own heading to a file that resembles the present example', () => {
+    const { document } = loadJson({ ...present, exampleVersion: versionOf(first.document) });
+    expect(headingOf(catalog, document).question).toBe('How fast does communication grow?');
+  });
+
+  it('is guessed if this release does not know it', () =>
+    expect(originalOf(loadJson({ ...present, exampleVersion: 'later' }).document)).toBe(present));
 });
 
 it.each(examples)(

@@ -1,10 +1,10 @@
 /**
- * A document names the example that it started from, but not which version. If that version simulated something else,
- * the present one's names, notes, headline and Try are not true of the document, so it keeps what its own version showed.
+ * A document may have started from an earlier version of its example. If that version simulated something else, the
+ * present one's names, notes, headline and Try are not true of the document, so it keeps what its own version showed.
  */
 import { isObject } from '../../../engine/contract/values.ts';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
-import { originalOf } from '../exampleLink.ts';
+import { originalOf, versionOf } from '../exampleLink.ts';
 import { type ExampleVersion, exampleVersions } from '../exampleVersions.ts';
 import { presetPaths } from '../../../content/schema/presets.ts';
 
@@ -25,7 +25,7 @@ function factsByRun(document: PlaygroundDocument, ignored: readonly string[]): s
 }
 
 /** The earlier version that a document resembles more than the present one, if any. */
-function findOrigin(
+function guessOrigin(
   document: PlaygroundDocument,
   present: PlaygroundDocument,
   ignored: readonly string[],
@@ -50,13 +50,19 @@ function findOrigin(
   return origin;
 }
 
-/** Marks a document that started from a version of its example with other runs, and gives it that version's display. */
-export function withFormerExample(document: PlaygroundDocument): PlaygroundDocument {
+/**
+ * Marks a document that started from a version of its example with other runs, and gives it that version's display.
+ * `version` is absent in a lesson's step, and in a link or file from before release 0.15.
+ */
+export function withFormerExample(document: PlaygroundDocument, version?: string): PlaygroundDocument {
   const present = originalOf(document);
-  if (!present) return document;
+  if (!present || version === versionOf(present)) return document;
   // An example's texts hold for any seed, and wherever its controls stand.
   const ignored = ['seed', ...(present.view.controls ?? []), ...presetPaths(present.display)];
-  const origin = findOrigin(document, present, ignored);
+  const named = exampleVersions[present.example ?? '']?.findLast(
+    (one) => versionOf(one.document) === version,
+  );
+  const origin = named ?? guessOrigin(document, present, ignored);
   const runsOf = (one: PlaygroundDocument): string => JSON.stringify(factsByRun(one, ignored));
   if (!origin || runsOf(origin.document) === runsOf(present)) return document;
   const { question, description } = origin;
