@@ -44,11 +44,10 @@ export interface CurveLine extends Named {
   x: readonly number[];
   /** NaN leaves a gap. */
   y: readonly number[];
-  /** The 95% confidence interval at each x. */
-  low?: readonly number[];
-  high?: readonly number[];
-  /** Half of that interval, for a line that is drawn without it. */
-  noise?: readonly number[];
+  /** The 95% confidence interval at each x, which is exported but not drawn. NaN where there is none. */
+  undrawn?: { low: readonly number[]; high: readonly number[] };
+  /** The number of runs behind each point. NaN for one that was calculated. */
+  runs?: readonly number[];
   /** Drawn pale, because measurements contradict it. */
   isFaded?: boolean;
   /** The model was not fitted to what it simulates here. */

@@ -28,6 +28,8 @@ export interface Line {
   /** A batch's seconds, or else tasks an hour. */
   values: number[];
   isCalculated: boolean;
+  /** By size, the result of each run, for the points that were simulated. */
+  outcomes: Readonly<Record<number, readonly number[] | undefined>>;
 }
 
 /** A point of the curve: a batch's seconds, or else the tasks finished in an hour, which cannot exceed the arrivals. */
@@ -78,7 +80,10 @@ export async function measureLine(gauge: Gauge, system: System, end: number, ben
   const sizes = [...new Set(wanted.map(Math.round))].filter((size) => size >= 1 && size <= end);
   sizes.sort((a, b) => a - b);
   const points = await Promise.all(sizes.map((agents) => readCurvePoint(gauge, { ...system, agents })));
-  const line = { sizes, values: points.map(({ mean }) => mean), isCalculated: isExact };
+  const outcomes = Object.fromEntries(
+    points.flatMap((point, i) => (isCalculated(point) ? [] : [[sizes[i], point.outcomes]])),
+  );
+  const line = { sizes, values: points.map(({ mean }) => mean), isCalculated: isExact, outcomes };
   return isBatch ? fillBatchLine(line, end) : line;
 }
 

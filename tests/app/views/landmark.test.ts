@@ -26,7 +26,7 @@ describe('a curve’s description', () => {
     expect(describeLine({ y })).toContain('peak');
     const intervals = { low: y.map((mean) => mean - 20), high: y.map((mean) => mean + 20) };
     expect(describeLine({ y, ...intervals })).not.toContain('through');
-    expect(describeLine({ y, noise: y.map(() => 20) })).not.toContain('through');
+    expect(describeLine({ y, undrawn: intervals })).not.toContain('through');
   });
 
   it('finds the exact peak of a long line', () => {

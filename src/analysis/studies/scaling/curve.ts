@@ -57,6 +57,14 @@ export function createCurve(label: string, measurements: readonly Measurement[])
   return { label, measurements, points, shape: findCurveShape(measurements) };
 }
 
+/** The number of measurements whose mean is the point at `n`. NaN if that point is not one of the curve's own. */
+export const countRuns = ({ measurements }: Pick<ScalingCurve, 'measurements'>, n: number): number =>
+  measurements.filter(([at]) => at === n).length || Number.NaN;
+
+/** The value that no interval may pass: 100 for a percentage that is a share of something. */
+export const ceilingOf = (points: readonly CurvePoint[], unit?: string): number =>
+  unit === '%' && points.every(({ mean }) => mean <= 100) ? 100 : Infinity;
+
 /** A size with an unfinished run is left out, because the mean of the others would be too optimistic. */
 export const isFinished = ({ outcomes }: Sample): boolean => !outcomes.includes(null);
 

@@ -4,6 +4,7 @@ import {
   describeBestValue,
   withCosts,
 } from '../../../analysis/studies/scaling/costCurves.ts';
+import { countRuns } from '../../../analysis/studies/scaling/curve.ts';
 import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { say } from '../../../content/examples/finding.ts';
@@ -56,7 +57,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
               log: isLogY(axes),
               domain: isLogY(axes) ? undefined : fitPercentages(means).domain,
             }}
-            series={curves.map(({ label, colour, points }) => ({
+            series={curves.map(({ label, colour, points, measurements }) => ({
               label,
               colour,
               mark: 'line+points',
@@ -64,6 +65,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
               y: points.map(({ mean }) => mean),
               low: points.map(({ low }) => low),
               high: points.map(({ high }) => high),
+              runs: points.map(({ n }) => countRuns({ measurements }, n)),
               pointLabels: points.map(({ n }) => String(n)),
             }))}
             subtitle="by number of agents"

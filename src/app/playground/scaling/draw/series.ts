@@ -4,7 +4,13 @@ import { describeParameters, describeVerdict } from '../../../../analysis/statis
 import type { Prediction } from '../../../../analysis/statistics/scaling/fit.ts';
 import type { LawId } from '../../../../analysis/statistics/scaling/laws.ts';
 import type { Parts } from '../../../../analysis/studies/scaling/causes.ts';
-import type { CurvePoint, FormulaLine, ScalingCurve } from '../../../../analysis/studies/scaling/curve.ts';
+import {
+  ceilingOf,
+  countRuns,
+  type CurvePoint,
+  type FormulaLine,
+  type ScalingCurve,
+} from '../../../../analysis/studies/scaling/curve.ts';
 import { present, type Presentation } from '../../../../analysis/studies/scaling/presentation.ts';
 import { describeFit, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { describeAgreement } from '../../../../analysis/studies/scaling/formula.ts';
@@ -97,7 +103,7 @@ export function pointSeries(
   const { label, colour, isDotted, formula, tested } = curve;
   const points = tested ? [...curve.points, tested] : curve.points;
   const convert = present(show, kind, points[0]);
-  const max = unit === '%' && points.every(({ mean }) => mean <= 100) ? 100 : Infinity;
+  const max = ceilingOf(points, unit);
   // The conversion may reverse the ends of an interval. They are NaN for a single measurement.
   const limits = points.map(({ n, low, high }) => [convert(n, low), convert(n, Math.min(max, high))]);
   return {
@@ -110,6 +116,7 @@ export function pointSeries(
     ...(points.some(({ low }) => !Number.isNaN(low)) && {
       low: limits.map((pair) => Math.min(...pair)),
       high: limits.map((pair) => Math.max(...pair)),
+      runs: points.map(({ n }) => countRuns(curve, n)),
     }),
     notes: hidesLaws ? [] : describeLaw(curve, subject).slice(0, hidesParameters ? 1 : undefined),
   };

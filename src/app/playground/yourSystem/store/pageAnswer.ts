@@ -1,5 +1,6 @@
 /** Turns what is known about a process into the answer that Run, Scaling and Present show. */
 import { max, nice } from 'd3';
+import { estimate } from '../../../../analysis/statistics/interval.ts';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
 import { estimateBetween, type MeasuredPoint } from '../../../../findings/yourSystem/measured.ts';
@@ -110,6 +111,22 @@ function describeBasis(answer: ProcessAnswer, leftOut?: string): string | undefi
   return [method, leftOut ?? (varies && 'for times that vary at random')].filter(Boolean).join(', ');
 }
 
+/** The intervals and numbers of runs of a line's simulated points. Points that were calculated or filled in have none. */
+function describeRuns(
+  { sizes, values, outcomes }: DesignLine,
+  scale: (value: number) => number,
+): Pick<CurveLine, 'undrawn' | 'runs'> {
+  if (!sizes.some((size) => outcomes[size])) return {};
+  const halves = sizes.map((size) => (outcomes[size] ? estimate(outcomes[size]).half : NaN));
+  return {
+    undrawn: {
+      low: values.map((value, i) => scale(Math.max(0, value - halves[i]))),
+      high: values.map((value, i) => scale(value + halves[i])),
+    },
+    runs: sizes.map((size) => outcomes[size]?.length ?? NaN),
+  };
+}
+
 function listLayers(
   answer: ProcessAnswer,
   scale: (value: number) => number,
@@ -126,10 +143,10 @@ function listLayers(
     .with(measured.length - 1, { ...place(largest), readout: format(largest.value) });
   const label = measured.length > 1 ? 'Measured' : `Measured with ${formatNumber(largest.agents)}`;
   const dots: CurveLayer = { kind: 'measured', label, symbol: 'circle', points };
-  const estimate = estimateOwn(answer);
-  const below = estimate && measured.findLast(({ agents }) => agents < estimate.agents);
+  const own = estimateOwn(answer);
+  const below = own && measured.findLast(({ agents }) => agents < own.agents);
   if (below) {
-    const to = { ...place(estimate), readout: `about ${format(estimate.value)}` };
+    const to = { ...place(own), readout: `about ${format(own.value)}` };
     return [dots, { kind: 'forecast', label: 'Interpolated', from: place(below), to }];
   }
   const forecast = validComparison(answer)?.forecast;
@@ -160,11 +177,12 @@ function curveOf(given: ProcessAnswer, document: PlaygroundDocument): AnswerCurv
   const format = (value: number): string =>
     tasks > 0 ? formatStepTime(value, 2) : formatEstimate(scale(value), scale(value) < 10 ? 2 : 3);
   const end = Math.max(curve?.end ?? 0, system.agents, MIN_END);
-  const toLine = ({ label, colourIndex, sizes, values }: DesignLine): CurveLine => ({
-    label,
-    colour: runColour(colourIndex),
-    x: sizes,
-    y: values.map(scale),
+  const toLine = (line: DesignLine): CurveLine => ({
+    label: line.label,
+    colour: runColour(line.colourIndex),
+    x: line.sizes,
+    y: line.values.map(scale),
+    ...describeRuns(line, scale),
   });
   const toDot = (
     { label, colourIndex, agents }: Pick<DesignLine, 'label' | 'colourIndex' | 'agents'>,

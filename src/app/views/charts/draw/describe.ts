@@ -10,7 +10,9 @@ import { type ChartLayout, findDefined, isDefined, lastDefined } from './layout.
 import { seriesStyle } from './series.ts';
 import { type ChartPoint, type ChartSeries, type ChartSpec, LOWER_IS_BETTER } from './types.ts';
 
-const intervalLabel = (spec: ChartSpec): string => spec.intervalLabel ?? '95% confidence interval';
+const CONFIDENCE_INTERVAL = '95% confidence interval';
+
+const intervalLabel = (spec: ChartSpec): string => spec.intervalLabel ?? CONFIDENCE_INTERVAL;
 
 /** A stacked bar's value is its own height. */
 const valueOf = ({ y, base }: ChartSeries, index: number): number => y[index] - (base?.[index] ?? 0);
@@ -49,10 +51,10 @@ export function describeValue(layout: ChartLayout, { series, index }: ChartPoint
 }
 
 function findLandmark(layout: ChartLayout, series: ChartSeries): string | undefined {
-  const { x, low, high, intervalX, noise } = series;
+  const { x, intervalX, undrawn } = series;
+  const { low, high } = undrawn ?? series;
   if (series.mark === 'bar') return undefined;
-  const noiseAt = (i: number): number =>
-    (low && high && !intervalX ? (high[i] - low[i]) / 2 : noise?.[i]) || 0;
+  const noiseAt = (i: number): number => (low && high && !intervalX && (high[i] - low[i]) / 2) || 0;
   const points = range(x.length)
     .filter((i) => isDefined(layout, series, i))
     .map((i) => ({ at: x[i], mean: valueOf(series, i), noise: noiseAt(i) }));
@@ -97,22 +99,34 @@ export function describeChart(layout: ChartLayout): string {
 
 /** One row per point, unsmoothed and in base units. */
 export function chartTable(spec: ChartSpec): DataTable {
-  const hasIntervals = spec.series.some(({ low }) => low);
-  const hasNames = spec.series.some(({ pointLabels }) => pointLabels);
+  const exported = [...spec.series.filter(({ isRepeat }) => !isRepeat), ...labelGhosts(spec)];
+  // A forecast's range and a mean's interval can share a chart, so each kind has its own pair of columns.
+  const kindOf = ({ low, undrawn }: ChartSeries): string | undefined =>
+    undrawn ? CONFIDENCE_INTERVAL : low && intervalLabel(spec);
+  const kinds = [...new Set(exported.flatMap((series) => kindOf(series) ?? []))];
+  const hasRuns = exported.some(({ runs }) => runs);
+  const hasNames = exported.some(({ pointLabels }) => pointLabels);
   const headers = [
     'Series',
     labelWithUnit(spec.x.label, spec.x.unit),
     labelWithUnit(spec.y.label, spec.y.unit),
+    ...kinds.flatMap((kind) => [`${kind}: lower`, `${kind}: upper`]),
   ];
-  if (hasIntervals) headers.push(`${intervalLabel(spec)}: lower`, `${intervalLabel(spec)}: upper`);
+  if (hasRuns) headers.push('Runs');
   if (hasNames) headers.push('Point');
   if (spec.x.format) headers.push(`${spec.x.label} as labelled`);
   const rows: Cell[][] = [];
-  for (const series of [...spec.series.filter(({ isRepeat }) => !isRepeat), ...labelGhosts(spec)]) {
-    const { label, x, y, low, high, intervalX, pointLabels } = series;
-    const addRow = (at: number, value: Cell, interval: Cell[], name = ''): void => {
-      const row = [label, at, value];
-      if (hasIntervals) row.push(...interval);
+  for (const series of exported) {
+    const { label, x, y, intervalX, runs, pointLabels } = series;
+    const { low, high } = series.undrawn ?? series;
+    const addRow = (at: number, value: Cell, interval: Cell[], count: Cell = '', name = ''): void => {
+      const row = [
+        label,
+        at,
+        value,
+        ...kinds.flatMap((kind) => (kind === kindOf(series) ? interval : ['', ''])),
+      ];
+      if (hasRuns) row.push(count);
       if (hasNames) row.push(name);
       if (spec.x.format) row.push(spec.x.format(at));
       rows.push(row);
@@ -120,7 +134,7 @@ export function chartTable(spec: ChartSpec): DataTable {
     const intervalAt = (i: number): Cell[] => [low?.[i] ?? '', high?.[i] ?? ''];
     // Intervals that have x values of their own get separate rows, after the points.
     for (let i = 0; i < y.length; i++)
-      addRow(x[i], valueOf(series, i), intervalX ? ['', ''] : intervalAt(i), pointLabels?.[i]);
+      addRow(x[i], valueOf(series, i), intervalX ? ['', ''] : intervalAt(i), runs?.[i], pointLabels?.[i]);
     if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
   return { headers, rows };
