@@ -9,6 +9,7 @@ import type { Scenario } from '../engine/contract/scenario.ts';
 import { formatParamValue } from './quantity.ts';
 import { type Catalog, findParameter, modulesOf } from './parameters.ts';
 import { describeSwitching, followsSwitch } from './switches.ts';
+import { findGivenName } from './settingNames.ts';
 
 export interface Marker {
   time: number;
@@ -74,7 +75,7 @@ export function withSliderLabel(
   { path = '' }: { path?: string },
   display?: DisplaySettings,
 ): string {
-  const label = display?.labels?.[path];
+  const label = findGivenName(display, path);
   const setting = text.replace(/^(\S+)\sagents?$/, 'Agents = $1');
   return label ? setting.replace(/^.+?(?= = |: (?!.* = ))/, () => label) : text;
 }

@@ -7,6 +7,7 @@ import { withSliderLabel } from './markers.ts';
 import { type Catalog, findParameter, modulesOf } from './parameters.ts';
 import { describeSwitching, switchValue } from './switches.ts';
 import { capitalize } from './format.ts';
+import { nameLimit } from './settingNames.ts';
 
 /** For generated names. Those that were typed or stored stay whole. */
 export const MAX_NAME_LENGTH = 24;
@@ -50,15 +51,14 @@ export function nameSetting(
   if (switched) return switched.replace(':', '');
   const enabled = modulesOf(catalog, scenario).find((module) => path === `${module.path}.enabled`);
   if (enabled) return namePresence(enabled.description.label, value === true);
-  const { alternatives, obstacles } = display ?? {};
+  const { alternatives } = display ?? {};
   const option = alternatives?.path === path && alternatives.options[String(value)];
   if (option) return option;
   const limit = alternatives?.limit;
   if (limit?.path === path && (value === limit.value || value === 0))
-    return namePresence(limit.label.split(':')[0], value !== 0);
+    return namePresence(nameLimit(limit), value !== 0);
 
-  const [own, shown] = withSliderLabel(text, difference, display).split(' = ');
-  const label = obstacles?.find(({ amount }) => amount?.path === path)?.amount?.label ?? own;
+  const [label, shown] = withSliderLabel(text, difference, display).split(' = ');
   if (shown === undefined) return label;
   const counted =
     param.kind === 'number' && (param.integer || label.includes(' per '))

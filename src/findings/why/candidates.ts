@@ -11,6 +11,7 @@ import { scenarioDifferences } from '../../document/differences.ts';
 import { agentLimit, findParameter, modulesOf, parametersOf, withValue } from '../../document/parameters.ts';
 import { swapDesign } from '../../document/revise.ts';
 import { isSwitchedOn, switchValue } from '../../document/switches.ts';
+import { findGivenName } from '../../document/settingNames.ts';
 import { sliderEnds } from '../points/axis.ts';
 import type { Candidate, TrialSetup } from './trials.ts';
 
@@ -92,7 +93,7 @@ function listMenus({ catalog, controls, present }: TrialSetup): CandidateGroup[]
       .filter((option) => option.value !== value && (path !== VOTING || option.value === MAJORITY_VOTE))
       .filter(({ environmentHook }) => !environmentHook || hooks.includes(environmentHook))
       .map((option) => ({
-        label: `${controls.display?.labels?.[path] ?? param.label}: ${option.label}`,
+        label: `${findGivenName(controls.display, path) ?? param.label}: ${option.label}`,
         scenario: withValue(present, path, option.value),
       }));
   });

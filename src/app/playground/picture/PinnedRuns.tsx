@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { isKeptRun } from '../../../document/designs.ts';
 import { runDifferences } from '../../../document/differences.ts';
+import { withSliderLabel } from '../../../document/markers.ts';
 import { DraftInput } from '../../common/controls/DraftInput.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
@@ -18,7 +19,10 @@ function Relation({ run }: { run: number }): ReactNode {
   const differences = runDifferences(usePlayground('catalog'), pinned, document);
   return (
     <>
-      <p className="muted">{differences.map(({ text }) => text).join('; ') || 'Same as this run'}</p>
+      <p className="muted">
+        {differences.map((one) => withSliderLabel(one.text, one, document.display)).join('; ') ||
+          'Same as this run'}
+      </p>
       <label title="Apply your changes to this run too, except to the settings in which it differs">
         <input
           type="checkbox"

@@ -3,9 +3,16 @@ import { programsOf } from '../../../engine/contract/program.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { questionViews } from '../../../document/links/questionLink.ts';
 import { questionControls } from '../../../teaching/lessons/questionControls.ts';
-import { agentsParameter, type Catalog, modulesOf, parametersOf } from '../../../document/parameters.ts';
+import {
+  agentsParameter,
+  type Catalog,
+  modulesOf,
+  type Parameter,
+  parametersOf,
+} from '../../../document/parameters.ts';
 import { controlsOf } from '../../../document/presentation.ts';
 import { switchesOf, switchPaths } from '../../../document/switches.ts';
+import { nameModule, withGivenName } from '../../../document/settingNames.ts';
 import { PRESETS } from '../../../content/schema/presets.ts';
 
 export interface ControlChoice {
@@ -33,16 +40,18 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
     return controls ? { views: questionViews, controls, suggested: controls.map(({ id }) => id) } : null;
   }
   const { display } = playground;
-  const named = [...switchesOf(display), display?.alternatives ?? []].flat();
+  const nameOf = (parameter: Parameter): string =>
+    switchesOf(display).find(({ path }) => path === parameter.path)?.label ??
+    withGivenName(display, parameter).param.label;
   const controls = [
     ...(display?.presets ? [{ id: PRESETS, label: display.presets.label, group: 'Scenario' }] : []),
-    { id: 'agents', label: agentsParameter(catalog, playground.scenario).param.label, group: 'Scenario' },
+    { id: 'agents', label: nameOf(agentsParameter(catalog, playground.scenario)), group: 'Scenario' },
     { id: 'seed', label: 'Seed', group: 'Scenario' },
     ...modulesOf(catalog, playground.scenario).flatMap((module) =>
-      parametersOf(module).map(({ path, param }) => ({
-        id: path,
-        label: named.find((one) => one.path === path)?.label ?? param.label,
-        group: module.description.label,
+      parametersOf(module).map((parameter) => ({
+        id: parameter.path,
+        label: nameOf(parameter),
+        group: nameModule(display, module),
       })),
     ),
     ...catalog.map(({ family, label }) => ({ id: family, label, group: 'Module pickers' })),
