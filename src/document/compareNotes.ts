@@ -27,37 +27,32 @@ function readSetting(catalog: Catalog, scenario: Scenario, path: string): Value 
   return findParameter(catalog, scenario, path)?.value ?? optionOf(catalog, scenario, path);
 }
 
-function meets(
+/** Whether a row meets the conditions of one of a module's notes or weaknesses. */
+function appliesTo(
   catalog: Catalog,
-  scenario: Scenario,
+  { scenario, measure }: RowContext,
   module: ScenarioModule,
-  condition: RowCondition,
+  { when = [], unless = [], measure: id }: Pick<CompareNote, 'when' | 'unless' | 'measure'>,
 ): boolean {
-  const { key } = condition;
-  const isOfModule = Object.hasOwn(module.description.params, key);
-  const value = readSetting(catalog, scenario, isOfModule ? `${module.path}.${key}` : key);
-  return value !== undefined && holds(condition, value);
+  function isMet(condition: RowCondition): boolean {
+    const { key } = condition;
+    const isOfModule = Object.hasOwn(module.description.params, key);
+    const value = readSetting(catalog, scenario, isOfModule ? `${module.path}.${key}` : key);
+    return value !== undefined && holds(condition, value);
+  }
+  const hasMeasure = id === undefined || measure === id || measure === `${module.path}.${id}`;
+  return hasMeasure && when.every(isMet) && !unless.some(isMet);
 }
+
+const listNotes = (catalog: Catalog, row: RowContext): CompareNote[] =>
+  modulesOf(catalog, row.scenario).flatMap((module) =>
+    notesOf(module).filter((note) => note.lists.includes(row.path) && appliesTo(catalog, row, module, note)),
+  );
 
 /** The weaknesses that the list's compared module has in this row. */
-export function listWeaknesses(catalog: Catalog, { path, scenario }: RowContext): Weakness[] {
-  const module = moduleAt(catalog, scenario, path);
-  if (!module) return [];
-  const { weaknesses = [] } = module.description.profile ?? {};
-  return weaknesses.filter(({ when = [] }) => when.every((one) => meets(catalog, scenario, module, one)));
-}
-
-function listNotes(catalog: Catalog, { path, scenario, measure }: RowContext): CompareNote[] {
-  return modulesOf(catalog, scenario).flatMap((module) => {
-    const isMet = (condition: RowCondition): boolean => meets(catalog, scenario, module, condition);
-    return notesOf(module).filter(
-      ({ lists, when = [], unless = [], measure: id }) =>
-        lists.includes(path) &&
-        (id === undefined || measure === id || measure === `${module.path}.${id}`) &&
-        when.every(isMet) &&
-        !unless.some(isMet),
-    );
-  });
+export function listWeaknesses(catalog: Catalog, row: RowContext): Weakness[] {
+  const module = moduleAt(catalog, row.scenario, row.path);
+  return module?.description.profile?.weaknesses?.filter((one) => appliesTo(catalog, row, module, one)) ?? [];
 }
 
 /** The first idealization that the scenario's architecture makes at its settings, as a sentence. */

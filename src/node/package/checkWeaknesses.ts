@@ -54,9 +54,10 @@ function checkWeakness(
   entry: Entry,
   listModules: ListModules,
 ): string | undefined {
-  const { clause, test, when = [] } = weakness ?? {};
+  const { clause, test, when = [], measure } = weakness ?? {};
   if (!isText(clause)) return 'clause: missing; expected text that completes "It is behind because"';
   if (clause.endsWith('.')) return 'clause: ends with a full stop; expected none, since the page adds it';
+  if (measure !== undefined && !isText(measure)) return 'measure: not text; expected the id of a measure';
   if (!Array.isArray(when)) return 'when: not a list; expected a list of conditions';
   return (
     checkTest(test, listModules) ?? when.map((condition) => checkCondition(condition, entry)).find(isText)

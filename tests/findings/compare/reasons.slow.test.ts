@@ -190,6 +190,27 @@ describe('a declared weakness', () => {
     ]);
   });
 
+  test.each([
+    ['subagent-cost', 'architecture', 'centralized', 'single', 'Without repeated work'],
+    ['subagent-cost', 'architecture', 'hybrid', 'centralized', 'Without peer checks'],
+    ['subagent-cost', 'architecture', 'single:variant', 'single', 'With one pass'],
+    ['how-many', 'architecture', 'chain', 'decentralized', 'Without a deadline'],
+    ['how-many', 'architecture', 'hierarchy', 'decentralized', 'Without middle managers'],
+    ['specialists', 'architecture', 'decentralized', 'centralized', 'With only one type of work'],
+    ['specialists', 'architecture.giving', 'learned', 'skill', 'With only one type of work'],
+    ['trust', 'architecture.voting', 'alike', 'record', 'Without dishonest agents'],
+    ['hot-service', 'architecture', 'monolith', 'microservices', 'With unlimited memory'],
+    ['talk', 'protocol', 'flooding', 'broadcast', 'With only one source'],
+    ['erasure-coding', 'protocol', 'plumtree', 'spanning-tree', 'Without packet loss'],
+    ['self-healing', 'topology', 'ring', 'barabasi-albert', 'Without crashes'],
+    ['small-world-gossip', 'topology', 'star', 'watts-strogatz', 'If agents also pull'],
+    ['changing-picture', 'learner.compression', 'qsgd@1', 'none', 'With 127 levels'],
+  ])('on %s, the %s %s catches up with %s: %s', async (id, path, loser, leader, label) => {
+    const { reason, text } = await askAbout(id, path, [loser, leader]);
+    expect(reason?.rows[1].label).toBe(label);
+    expect(text).toContain(`. ${label}, `);
+  });
+
   test('is that of the run asked about, against the best on screen', async () => {
     const document = tick(documentOf('changing-picture'), 'topology', 'star', 'watts-strogatz');
     const loser = locateOption(catalog, document, 'topology', 'star');
@@ -240,13 +261,15 @@ test('the best design on screen gets no reason', async () => {
 
 test('an example’s own designs get a reason without a tick', async () => {
   const { text } = await readReason(documentOf('gossip'), { loser: 1 });
-  expect(text).toMatch(/^Broadcast is behind because of the sending limit/);
+  expect(text).toMatch(/^Broadcast is behind because its source must send every copy itself/);
 });
 
 describe('a clear lead gets no reason', () => {
   test.each([
     ['if it shares its weakness with the leader', 'gossip', 'protocol.mode', 'pull'],
-    ['if its messages are the useful ones', 'talk', 'protocol', 'spanning-tree'],
+    ['if its messages are the useful ones', 'talk', 'protocol', 'gossip'],
+    ['if the leader ends with a vote too', 'votes-level-off', 'architecture.strategy', 'debate'],
+    ['if only the limit of a search would close it', 'larger-tasks', 'architecture', 'single'],
     ['if its topology has another number of agents', 'gossip', 'topology', 'hypercube'],
   ])('%s', async (_, id, path, row) => {
     const { text, setup } = await reasonOf(id, path, row);

@@ -24,6 +24,7 @@ it.each([
   [[{ clause, test: { words, path: 'network.loss' } }], 'test.value: missing'],
   [[{ clause, test: { ...test, value: 5 } }], 'test.value: 5; expected a number from 0'],
   [[{ clause, test: { ...test, path: 'faults.crash' } }], 'test.value: 0; expected none'],
+  [[{ clause, test, measure: ['messages'] }], 'measure: not text'],
   [[{ clause, test, when: { key: 'mode', is: ['pull'] } }], 'when: not a list'],
   [[{ clause, test, when: [{ key: 'mode', is: 'pull' }] }], 'when: malformed condition'],
   [[{ clause, test, when: [{ key: 'mood', is: ['pull'] }] }], 'when: "mood"'],

@@ -24,9 +24,9 @@ function listChanges(catalog: Catalog, scenario: Scenario, { path, value }: Weak
 
 export async function explainByWeakness(gap: Gap): Promise<Cause | undefined> {
   const { list, contenders } = gap;
-  const { catalog } = list.scaling;
+  const { catalog, measure } = list.scaling;
   const [own, ofLeader] = contenders.map(({ row: { scenario } }) =>
-    listWeaknesses(catalog, { path: list.choice.path, scenario }),
+    listWeaknesses(catalog, { path: list.choice.path, scenario, measure: measure.id }),
   );
   for (const { clause, test } of own) {
     const changes = listChanges(catalog, contenders[0].row.scenario, test);

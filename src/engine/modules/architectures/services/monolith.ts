@@ -16,7 +16,17 @@ export const monolith = defineDeployment(
     words: 'monolithic architecture, single service, deployment, server',
     source:
       'Newman, Building Microservices, 2nd edition, 2021, chapter 1; the pooled layout is an M/G/c queue.',
-    profile: { isDeployment: true, hasTimers: false, worksAlone: true },
+    profile: {
+      isDeployment: true,
+      hasTimers: false,
+      worksAlone: true,
+      weaknesses: [
+        {
+          clause: 'each copy needs the memory of all services, so fewer workers fit on a server',
+          test: { words: 'With unlimited memory', path: 'architecture.machineMemory', value: 0 },
+        },
+      ],
+    },
     demo: monolithDemo,
     params: monolithParams,
   },

@@ -7,6 +7,7 @@ import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { centralizedDemo } from './shared/demos.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
+import { ORCHESTRATOR_WEAKNESSES } from './shared/weaknesses.ts';
 
 export const centralized = defineTeam<typeof orchestratorParams>(
   {
@@ -17,7 +18,10 @@ export const centralized = defineTeam<typeof orchestratorParams>(
     summary:
       'An orchestrator plans, assigns steps to simulated LLM workers and, if there are no tests, reviews their results.',
     source: 'Centralized multi-agent system of arXiv:2512.08296; orchestrator and workers.',
-    profile: { caveat: LATER_BENCHMARKS_MISS },
+    profile: {
+      caveat: LATER_BENCHMARKS_MISS,
+      weaknesses: ORCHESTRATOR_WEAKNESSES,
+    },
     demo: centralizedDemo,
     params: orchestratorParams,
   },

@@ -26,6 +26,7 @@ import {
 } from './shared/stageReview.ts';
 import { addGroup, type Group, type Team } from './shared/state.ts';
 import { logCommunication, reportTokens, scheduleTurnEnd, sendResults } from './shared/turn.ts';
+import { IGNORES_SKILLS, REPEATS_WORK, WORKS_IN_ORDER } from './shared/weaknesses.ts';
 
 const params = {
   ...teamParams,
@@ -44,6 +45,7 @@ const pipeline = defineTeam<typeof params>(
     summary: 'Each simulated LLM agent does one stage of the task and hands all results to the next.',
     source:
       'Sequential pipelines of agents; Qian et al., ChatDev, 2023; chain topology in MacNet, Qian et al. 2024.',
+    profile: { weaknesses: [WORKS_IN_ORDER, REPEATS_WORK, IGNORES_SKILLS] },
     demo: chainDemo,
     params,
   },

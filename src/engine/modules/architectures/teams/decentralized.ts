@@ -38,6 +38,7 @@ import {
   TURN_TIMER,
   voteWeight,
 } from './shared/turn.ts';
+import { IGNORES_SKILLS, REPEATS_WORK } from './shared/weaknesses.ts';
 
 const params = {
   ...teamParams,
@@ -83,7 +84,10 @@ export const decentralized = defineTeam<typeof params>(
     summary:
       'Simulated LLM agents work in rounds with no orchestrator: each takes an open step, then shares its result with all others.',
     source: 'Decentralized multi-agent system of arXiv:2512.08296; debate as in Du et al. 2023.',
-    profile: { caveat: LATER_BENCHMARKS_MISS },
+    profile: {
+      caveat: LATER_BENCHMARKS_MISS,
+      weaknesses: [REPEATS_WORK, IGNORES_SKILLS],
+    },
     demo: decentralizedDemo,
     params,
   },

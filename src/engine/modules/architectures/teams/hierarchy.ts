@@ -11,6 +11,7 @@ import { hierarchyDemo } from './shared/demos.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
 import type { OrchestratorValues } from './shared/organization.ts';
 import type { Team } from './shared/state.ts';
+import { ORCHESTRATOR_WEAKNESSES } from './shared/weaknesses.ts';
 
 const params = {
   ...orchestratorParams,
@@ -43,6 +44,15 @@ export const hierarchy = defineTeam<typeof params>(
       'Simulated LLM agents form a tree: assignments go down, results go up, managers review and the leaves do the work.',
     source:
       'Hierarchical teams; Malone, Modeling coordination in organizations and markets, Management Science 33(10), 1987.',
+    profile: {
+      weaknesses: [
+        ...ORCHESTRATOR_WEAKNESSES,
+        {
+          clause: 'its middle managers do no steps themselves, which costs it workers and time',
+          test: { words: 'Without middle managers', path: 'architecture.levels', value: 1 },
+        },
+      ],
+    },
     demo: hierarchyDemo,
     params,
   },

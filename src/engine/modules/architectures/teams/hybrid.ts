@@ -7,6 +7,7 @@ import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
 import { defineTeam } from './shared/defineTeam.ts';
 import { hybridDemo } from './shared/demos.ts';
 import { createOrchestratedDesign, orchestratorParams } from './shared/orchestrator.ts';
+import { ORCHESTRATOR_WEAKNESSES } from './shared/weaknesses.ts';
 
 const params = {
   ...orchestratorParams,
@@ -31,7 +32,16 @@ export const hybrid = defineTeam<typeof params>(
     summary:
       'An orchestrator assigns steps to simulated LLM workers. If there are no tests, they check each other’s results before it reviews them.',
     source: 'Hybrid multi-agent system of arXiv:2512.08296.',
-    profile: { caveat: LATER_BENCHMARKS_MISS },
+    profile: {
+      caveat: LATER_BENCHMARKS_MISS,
+      weaknesses: [
+        ...ORCHESTRATOR_WEAKNESSES,
+        {
+          clause: 'other workers solve each step again to check it',
+          test: { words: 'Without peer checks', path: 'architecture.peerChecks', value: 0 },
+        },
+      ],
+    },
     demo: hybridDemo,
     params,
   },

@@ -19,6 +19,7 @@ import { sharingParams, teamParams } from './shared/params.ts';
 import { listRules } from './shared/rules.ts';
 import { finishSoloAttempt, soloDesign, startNextAttempt } from './shared/singleAgent.ts';
 import { addGroup, type Team } from './shared/state.ts';
+import { IGNORES_SKILLS, REPEATS_WORK } from './shared/weaknesses.ts';
 
 export const independent = defineTeam(
   {
@@ -37,6 +38,8 @@ export const independent = defineTeam(
           test: { words: 'Without dishonest agents', path: 'population.dishonest', value: 0 },
           when: [{ key: 'voting', is: ['alike'] }],
         },
+        REPEATS_WORK,
+        IGNORES_SKILLS,
       ],
     },
     demo: { ...independentDemo, rowValues: { voting: 'alike' } },

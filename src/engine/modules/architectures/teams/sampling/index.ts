@@ -35,7 +35,7 @@ export const sampling = defineTeam<typeof params>(
         {
           clause: 'its attempts tend to fail on the same tasks, where a vote cannot help',
           test: { words: 'With independent errors', path: 'environment.correlationScale', value: 0 },
-          when: [{ key: 'strategy', is: ['vote'] }],
+          when: [{ key: 'strategy', is: ['vote', 'lead', 'debate'] }],
         },
       ],
     },

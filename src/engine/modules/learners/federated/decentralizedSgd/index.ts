@@ -50,7 +50,17 @@ export const decentralizedSgd = defineLearner<typeof params, State>({
   words: 'D-SGD, D-PSGD, DGD, CHOCO-SGD, decentralized learning, stochastic gradient descent',
   source:
     'Lian et al., Can decentralized algorithms outperform centralized algorithms?, NeurIPS 2017 (D-PSGD); Metropolis weights of Xiao & Boyd 2004; compressed as in CHOCO-SGD, Koloskova, Stich & Jaggi, ICML 2019.',
-  profile: { sendsToNeighbours: true, hasTimers: false },
+  profile: {
+    sendsToNeighbours: true,
+    hasTimers: false,
+    weaknesses: [
+      {
+        clause: 'it rounds the numbers that it sends to a few levels',
+        test: { words: 'With 127 levels', path: 'learner.levels', value: 127 },
+        when: [{ key: 'compression', is: ['qsgd'] }],
+      },
+    ],
+  },
   demo: {
     topic: 'training',
     tagline: 'Average with neighbours, then take a gradient step',

@@ -5,14 +5,7 @@ import type { ValuesOf } from '../../../../contract/params.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { fields } from '../../shared/details.ts';
 import { forEachAlive } from '../../shared/forEachAlive.ts';
-import {
-  contactLoss,
-  mode,
-  periodSeconds,
-  randomNeighbour,
-  timing,
-  WAITS_FOR_ROUND,
-} from '../../shared/gossipTiming.ts';
+import { contactLoss, mode, periodSeconds, randomNeighbour, timing } from '../../shared/gossipTiming.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { type BitArray, HEADER_BYTES } from '../../shared/seenSet.ts';
 import {
@@ -37,6 +30,7 @@ import {
   roundsMetric,
 } from '../exchange.ts';
 import { antiEntropyScaling } from '../scaling.ts';
+import { WAITS_FOR_ROUND } from '../weaknesses.ts';
 import { digestGlyph, scenes } from './explanation.ts';
 
 /**

@@ -1,10 +1,10 @@
 import { NO_LATENCY } from '../../../../contract/comparing.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
-import { WAITS_FOR_ROUND } from '../../shared/gossipTiming.ts';
 import { describeUpdateSet } from '../../shared/inspectUpdates.ts';
 import { gossipDemo } from '../demos.ts';
 import { createExchangeHooks, createExchangeState, failedContactsMetric, roundsMetric } from '../exchange.ts';
+import { WAITS_FOR_ROUND } from '../weaknesses.ts';
 import { receiveInBulk } from './bulkReceive.ts';
 import { contactInBulk } from './bulkRound.ts';
 import { contactPeers, receiveMessage } from './contacts.ts';

@@ -1,10 +1,12 @@
 import { perAgent } from '../../../../contract/channel.ts';
+import { NO_LOSS } from '../../../../contract/comparing.ts';
 import { NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { countUpdatesInMessage } from '../../shared/inspectUpdates.ts';
 import { clearAgent, clearSlot } from '../../shared/seenSet.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { plumtreeDemo } from '../demos.ts';
+import { NEVER_BUNDLES } from '../weaknesses.ts';
 import { glyphs, RULES } from './explanation.ts';
 import { params } from './params.ts';
 import {
@@ -53,6 +55,14 @@ export const plumtree = defineProtocol<typeof params, PlumtreeState>({
     maxAgentsIfComplete: 1000,
     charts: ['environment.spread'],
     compareNotes: [{ lists: ['protocol'], text: 'Floods a few peers until it has a tree' }],
+    weaknesses: [
+      {
+        clause: 'it repairs a loss only over a spare link, and this network has none',
+        test: NO_LOSS,
+        when: [{ key: 'topology', is: ['tree', 'star', 'path'] }],
+      },
+      NEVER_BUNDLES,
+    ],
   },
   demo: plumtreeDemo,
   params,

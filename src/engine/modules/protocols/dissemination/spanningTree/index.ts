@@ -10,6 +10,7 @@ import { timeOutAction } from '../../shared/timeOutAction.ts';
 import type { SetPayload } from '../../shared/updateSets.ts';
 import { spanningTreeDemo } from '../demos.ts';
 import { spanningTreeScaling } from '../scaling.ts';
+import { NEVER_BUNDLES } from '../weaknesses.ts';
 import { glyphs, RULES } from './explanation.ts';
 import {
   describeMessage,
@@ -67,6 +68,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       { lists: ['protocol'], text: 'Builds its tree first' },
       { lists: ['protocol'], text: 'Resends', when: [{ key: 'network.loss', not: 0 }] },
     ],
+    weaknesses: [NEVER_BUNDLES],
   },
   demo: spanningTreeDemo,
   params,
