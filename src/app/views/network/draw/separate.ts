@@ -36,12 +36,16 @@ export function separateNodes({ x, y, radiusOf, areSquares }: Nodes, bounds: Rec
     for (let a = 0; a < x.length; a++)
       for (let b = a + 1; b < x.length; b++) {
         const needed = CLEARANCE * (radii[a] + radii[b]);
-        let [dx, dy] = [x[b] - x[a], y[b] - y[a]];
+        // A picture's first frame waits for this loop, which is too brief to be optimized, so it creates no arrays.
+        let dx = x[b] - x[a];
+        if (dx >= needed || dx <= -needed) continue;
+        let dy = y[b] - y[a];
         const side = Math.max(Math.abs(dx), Math.abs(dy));
         if (side >= needed) continue;
         const distance = areSquares ? side : Math.hypot(dx, dy);
         if (distance >= needed - TOLERANCE) continue;
-        [shrink, hasMoved] = [Math.min(shrink, distance / needed), true];
+        shrink = Math.min(shrink, distance / needed);
+        hasMoved = true;
         if (side === 0) dx = 1;
         if (dy === 0 && pass >= LEVEL_PASSES && distance < radii[a] + radii[b]) dy = b % 2 === 0 ? dx : -dx;
         const push = (needed - distance) / 2 / Math.hypot(dx, dy);
