@@ -39,7 +39,7 @@ export class Scheduler implements Timer {
       do {
         const step = work.next();
         if (step.done) return step.value;
-      } while (!this.slices.isOver());
+      } while (!this.isLate());
       const pausedAt = performance.now();
       await nextTask();
       this.waited += performance.now() - pausedAt;
