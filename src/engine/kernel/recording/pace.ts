@@ -8,6 +8,11 @@ export function paceSeconds(layers: readonly Layer[], latency: number): number {
 
 /** Simulated seconds between metric samples: four per round, or twelve per second of playback. */
 export function sampleSeconds(layers: readonly Layer[], latency: number): number {
-  const periods = layers.map((layer) => layer.period()).filter((period) => period > 0);
-  return periods.length > 0 ? Math.min(...periods) / 4 : paceSeconds(layers, latency) / 12;
+  // This runs at every sample event, even one that takes no sample, so it creates no arrays.
+  let shortest: number | undefined;
+  for (const layer of layers) {
+    const period = layer.period();
+    if (period > 0) shortest = Math.min(shortest ?? period, period);
+  }
+  return shortest === undefined ? paceSeconds(layers, latency) / 12 : shortest / 4;
 }

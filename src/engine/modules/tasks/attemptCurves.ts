@@ -27,7 +27,10 @@ const MARGIN = 0.001;
 
 const clampProbability = (p: number): number => Math.min(1 - MARGIN, Math.max(MARGIN, p));
 const logBeta = (a: number, b: number): number => lgamma(a) + lgamma(b) - lgamma(a + b);
-const logChoose = (n: number, k: number): number => lgamma(n + 1) - lgamma(k + 1) - lgamma(n - k + 1);
+/** ln k!, by k. A vote of n has about n² / 2 terms, which share these few values. */
+const logFactorials = Array.from({ length: MAX_VOTERS + 1 }, (_, k) => lgamma(k + 1));
+const logFactorial = (k: number): number => logFactorials[k] ?? lgamma(k + 1);
+const logChoose = (n: number, k: number): number => logFactorial(n) - logFactorial(k) - logFactorial(n - k);
 
 /** The probability that at least one of `n` attempts is correct: pass@n. */
 export const passProbability = (model: AttemptModel, n: number): number =>

@@ -26,12 +26,13 @@ export function createPolicyView<P extends RlParams & Params, M>(
   // Builds a table with a row per state, whose numbers `readRow` writes into `row`. Metrics read these tables at
   // every sample, and plain loops are much faster here than `set` or `from`.
   const tabulate = (readRow: (state: number, row: Float64Array) => void, width = actions): Float32Array => {
-    const table = new Float32Array(states.length * width).fill(Number.NaN);
+    const table = new Float32Array(states.length * width);
     const row = new Float64Array(width);
     for (let i = 0; i < states.length; i++) {
-      if (!isValid(states[i])) continue;
-      readRow(states[i], row);
-      for (let column = 0; column < width; column++) table[i * width + column] = row[column];
+      const hasRow = isValid(states[i]);
+      if (hasRow) readRow(states[i], row);
+      for (let column = 0; column < width; column++)
+        table[i * width + column] = hasRow ? row[column] : Number.NaN;
     }
     return table;
   };
@@ -57,7 +58,7 @@ export function createPolicyView<P extends RlParams & Params, M>(
   if (strategy) view.strategy = strategy;
 
   if (states.length !== 1 || !isValid(states[0])) return view;
-  return { ...view, ...describeUncertainty(algorithm, memory, context, agent, states[0]) };
+  return Object.assign(view, describeUncertainty(algorithm, memory, context, agent, states[0]));
 }
 
 /** The intervals, posteriors and weights behind the action values of one state, if the algorithm has any. */
@@ -71,11 +72,10 @@ function describeUncertainty<P extends RlParams & Params, M>(
   const { interval } = algorithm;
   const estimates = algorithm.describeEstimates?.(memory, context, agent, state) ?? {};
   if (!interval) return estimates;
-  const bounds = Array.from({ length: context.play.actionCount() }, (_, action) =>
-    interval.read(memory, context, agent, state, action),
-  );
-  const low = Float32Array.from(bounds, ([lower]) => lower);
-  const high = Float32Array.from(bounds, ([, upper]) => upper);
+  const low = new Float32Array(context.play.actionCount());
+  const high = new Float32Array(low.length);
+  for (let action = 0; action < low.length; action++)
+    [low[action], high[action]] = interval.read(memory, context, agent, state, action);
   return { intervals: { label: interval.label, low, high }, ...estimates };
 }
 
@@ -119,8 +119,11 @@ export function readJointValues<P extends RlParams & Params, M>(
 }
 
 /** One value for each pair of actions, in the order of `JointValues`. */
-export const tabulateJointActions = (
+export function tabulateJointActions(
   actions: number,
   value: (first: number, second: number) => number,
-): Float64Array =>
-  Float64Array.from({ length: actions * actions }, (_, i) => value(Math.floor(i / actions), i % actions));
+): Float64Array {
+  const table = new Float64Array(actions * actions);
+  for (let i = 0; i < table.length; i++) table[i] = value(Math.floor(i / actions), i % actions);
+  return table;
+}

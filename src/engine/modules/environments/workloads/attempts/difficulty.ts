@@ -11,15 +11,14 @@ const CELLS = 960;
 const CELL_WIDTH = (2 * MAX_LOG_ODDS) / CELLS;
 
 const logOddsOf = (cell: number): number => (cell + 0.5) * CELL_WIDTH - MAX_LOG_ODDS;
+/** By cell: ln(1 + e^x) of its log-odds x, which is the same for every model. */
+const softplus = Float64Array.from({ length: CELLS }, (_, cell) => log1p(exp(logOddsOf(cell))));
 
 /** The CDF: for each cell of log-odds, the share of tasks in it or below it. */
 export function tabulateDifficulty(model: AttemptModel): Float64Array {
   const [a, b] = betaShape(model);
-  const masses = Float64Array.from({ length: CELLS }, (_, cell) => {
-    const x = logOddsOf(cell);
-    // The unnormalized density of the log-odds x of a Beta(a, b) variable is e^(ax) / (1 + e^x)^(a + b).
-    return CELL_WIDTH * exp(a * x - (a + b) * log1p(exp(x)));
-  });
+  // The unnormalized density of the log-odds x of a Beta(a, b) variable is e^(ax) / (1 + e^x)^(a + b).
+  const masses = softplus.map((logSum, cell) => CELL_WIDTH * exp(a * logOddsOf(cell) - (a + b) * logSum));
   // The first and last cells also hold the tails, which are close to exponential.
   masses[0] += exp(-a * MAX_LOG_ODDS) / a;
   masses[CELLS - 1] += exp(-b * MAX_LOG_ODDS) / b;

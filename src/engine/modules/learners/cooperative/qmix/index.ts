@@ -130,7 +130,12 @@ function bindMixer(
   const features = [stateFeature(memory, 0, state), stateFeature(memory, 1, state)];
   // The scratch space in `memory` is part of the simulation's state, which a view must not change.
   const activations = createActivations(mixer);
-  return (first, second) => atOnce(forward(mixer, features, Float64Array.of(first, second), activations));
+  const agentValues = new Float64Array(2);
+  return (first, second) => {
+    agentValues[0] = first;
+    agentValues[1] = second;
+    return atOnce(forward(mixer, features, agentValues, activations));
+  };
 }
 
 /**
