@@ -60,6 +60,16 @@ it('REINFORCE applies its initial bias once, however many features are active', 
   expect(policyView(world, 0)?.chances).toEqual(Float32Array.of(0.25, 0.25, 0.5));
 });
 
+it('replicator dynamics refuse payoffs that they cannot integrate', () => {
+  const payoffs = [
+    [1e6, 0],
+    [0, 1],
+  ];
+  expect(() => train({ id: 'matrix-game', game: 'own', payoffs }, { id: 'replicator' }, 2, 2)).toThrow(
+    'with payoffs that differ by 1000000; expected a product of at most 1000',
+  );
+});
+
 it('replicator dynamics stay accurate with large payoffs', () => {
   const [coarse, fine] = [1, 1000].map(
     (substeps) =>

@@ -109,7 +109,10 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
       read: (memory, context) => readPopulation(memory, context, 0)?.mean ?? 0,
     },
   ],
-  init({ play, host, values }) {
+  init(context) {
+    const { play, host, values } = context;
+    // Payoffs that are too large are refused before the run starts.
+    countSubsteps(context);
     const actions = play.actionCount();
     const strategies = new Float64Array(host.n * actions);
     for (let agent = 0; agent < host.n; agent++) {
@@ -120,12 +123,8 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   *beforeStep(memory, context) {
     const { play, host, values, time, frozen } = context;
     if (time === 0) return;
-    const stableStep = longestStableStep(play, host.n);
-    const substeps = Math.min(
-      MAX_SUBSTEPS,
-      Math.max(values.substeps, Math.ceil(values.roundSeconds / stableStep)),
-    );
-    const step = Math.min(stableStep, values.roundSeconds / substeps);
+    const substeps = countSubsteps(context);
+    const step = values.roundSeconds / substeps;
     for (let agent = 0; agent < host.n; agent++) {
       const partner = findOpponent(context, agent);
       // A pair is integrated together, when its lower id comes up. This also skips an agent without an opponent (-1).
@@ -148,12 +147,6 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
     const [from, to] = [agent * memory.actions, (agent + 1) * memory.actions];
     memory.strategies.set(memory.initial.subarray(from, to), from);
   },
-  warnings: ({ play, n }, { roundSeconds }) =>
-    play && roundSeconds > MAX_SUBSTEPS * longestStableStep(play, n)
-      ? [
-          'These payoffs are too large to integrate at this step duration, so the dynamics run slower than simulated time.',
-        ]
-      : [],
   startWarnings: ({ payoff }) =>
     payoff === null
       ? ['This environment has no payoff matrix, so strategy frequencies will not change.']
@@ -161,10 +154,21 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
 });
 
 /**
- * A frequency changes at a relative rate of up to the largest gap between two payoffs. A step much longer than the
- * inverse of that overshoots 0, which makes an action extinct.
+ * A frequency changes at a relative rate of up to the largest gap between two payoffs. A substep much longer than the
+ * inverse of that overshoots 0, which makes an action extinct. Throws a RangeError if too many would be needed.
  */
-function longestStableStep(play: Play, n: number): number {
+function countSubsteps({ play, host, values }: Context<ValuesOf<typeof params>>): number {
+  const { roundSeconds, substeps } = values;
+  const gap = measurePayoffGap(play, host.n);
+  const needed = Math.ceil(roundSeconds * gap);
+  if (needed > MAX_SUBSTEPS)
+    throw new RangeError(
+      `learner.roundSeconds: ${roundSeconds} with payoffs that differ by ${gap}; expected a product of at most ${MAX_SUBSTEPS}. Divide all payoffs by one number, which only slows the dynamics`,
+    );
+  return Math.max(substeps, needed);
+}
+
+function measurePayoffGap(play: Play, n: number): number {
   // Any pair has both roles of the game.
   let first = 0;
   while (first < n - 1 && play.partner?.(first) === -1) first += 1;
@@ -173,7 +177,7 @@ function longestStableStep(play: Play, n: number): number {
     for (let action = 0; action < play.actionCount(); action++)
       for (let reply = 0; reply < play.actionCount(); reply++)
         payoffs.push(play.payoff?.(player, action, reply) ?? 0);
-  return 1 / (Math.max(...payoffs) - Math.min(...payoffs));
+  return Math.max(...payoffs) - Math.min(...payoffs);
 }
 
 interface Fitness {
