@@ -52,7 +52,7 @@ export function resultsOfSeries(seeds: readonly MetricSeries[], period: Period):
   const restarts = from > 0 ? [...changes, from].sort((a, b) => a - b) : changes;
 
   function readOne(seed: MetricSeries, chart: string, time?: number): ReturnType<typeof readSeed> {
-    if (time === undefined) return missingFigure;
+    if (time === undefined || seed.unfinished?.includes(chart)) return missingFigure;
     if (chart.startsWith(RATE_PREFIX))
       return { ...missingFigure, value: rateBetween(seed, metricOfChart(chart), from, time) };
     const reading = readSeed(seed, chart, { time, horizon, window: 0, changes: restarts }, seeds.length);
