@@ -27,6 +27,16 @@ test('a dropped table of attempts gives a forecast, and opens in the Playground'
   await expect(page.getByText(`voting is forecast to solve ${forecast} with 64 attempts`)).toBeVisible();
 });
 
+test('attempts that may be of two systems give no result until the user chooses', async ({ lab, page }) => {
+  const rows = ['q1,red,1', 'q1,blue,0', 'q2,red,1', 'q2,green,1', 'q3,red,0', 'q3,red,1'];
+  await lab.open('evidence');
+  await dropFile(page, 'results.csv', ['task,stack,correct', ...rows].join('\n'));
+  const dialog = page.getByRole('dialog', { name: 'Attempts: results.csv' });
+  await expect(dialog.getByRole('alert')).toContainText('may be of different systems');
+  await dialog.getByRole('combobox', { name: 'One result per' }).selectOption('None');
+  await expect(dialog).toContainText('One attempt solves 66.7%');
+});
+
 test('the epochs of an Inspect log give a forecast', { tag: '@all' }, async ({ lab, page }) => {
   const samples = sampleAttempts({ tasks: 8, attempts: 3 }).map(({ task, answer, correct }, i) => ({
     id: task,

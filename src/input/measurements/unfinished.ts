@@ -35,8 +35,8 @@ const doubtLimit = (count: number, limit: number): string =>
   `${describePile(count, limit)}, and were read as finished. If that is the experiment’s time limit, remove them.`;
 
 /**
- * Empties the lengths of the runs that reached the experiment's limit while others ended by themselves. Their other
- * results stay. The table has a row per run.
+ * Empties the lengths of the settings at which a run reached the experiment's limit, while other runs ended by
+ * themselves. Their other results stay. The table has a row per run.
  */
 export function withoutCappedLengths(table: CellTable): CellTable {
   const { names, rows, roles } = table;
@@ -58,9 +58,8 @@ export function withoutCappedLengths(table: CellTable): CellTable {
   // One setting may always take equally long, as a single agent does that works through a list.
   if (affected.length === 1 && !isPartial)
     return { ...table, warnings: [...table.warnings, doubtLimit(count, limit)] };
-  const bias = isPartial
-    ? ' Where only some repeats finished, the remaining lengths are too short on average.'
-    : '';
+  const bias = isPartial ? ' So were those of their repeats that finished, which are the shorter ones.' : '';
+  const unknown = new Set(affected.flat());
   const warning = `${describePile(count, limit)}, which was assumed to be the experiment’s time limit. Their lengths were left out.${bias}`;
   const withoutLength = ({ line, cells }: TextRow): TextRow => ({
     line,
@@ -68,7 +67,7 @@ export function withoutCappedLengths(table: CellTable): CellTable {
   });
   return {
     ...table,
-    rows: rows.map((row) => (isCapped(row) ? withoutLength(row) : row)),
+    rows: rows.map((row) => (unknown.has(row) ? withoutLength(row) : row)),
     warnings: [...table.warnings, warning],
   };
 }
