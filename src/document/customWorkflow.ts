@@ -15,17 +15,21 @@ const hasOwnSpread = (time?: Amount): boolean =>
   typeof time === 'object' &&
   (time.variation !== undefined || Boolean(time.noise?.length) || Boolean(time.noiseByRun?.flat().length));
 
-function findOverridden({ nodes }: Workflow): string[] {
+function findOverridden({ nodes, holdsFor = {} }: Workflow): string[] {
   const billed = Object.values(nodes).filter(({ input, output }) => input || output);
   const timed = Object.values(nodes).filter(({ seconds }) => seconds);
   const hasOwnPrices = billed.length > 0 && billed.every(({ price }) => price !== undefined);
   const hasOwnSpreads = timed.length > 0 && timed.every(({ seconds }) => hasOwnSpread(seconds));
-  return [...(hasOwnPrices ? ['inputPrice', 'outputPrice'] : []), ...(hasOwnSpreads ? ['variation'] : [])];
+  return [
+    ...(hasOwnPrices ? ['inputPrice', 'outputPrice'] : []),
+    ...(hasOwnSpreads ? ['variation'] : []),
+    ...Object.keys(holdsFor),
+  ];
 }
 
 let latest: { graph: string; keys: string[] } = { graph: '', keys: [] };
 
-/** The parameters that do nothing, because every node of the workflow has a value of its own in their place. */
+/** The parameters that are not offered: every node has a value of its own in their place, or the workflow fixes them. */
 export function listOverriddenKeys(environment: Choice): readonly string[] {
   const graph = customWorkflowOf({ environment });
   if (!graph) return [];

@@ -1,4 +1,7 @@
 import type { Page } from '@playwright/test';
+import { encodeLink } from '../../src/document/links/link.ts';
+import { workflowView } from '../../src/document/links/workflowView.ts';
+import { WORKFLOW_SCENARIO } from '../../src/input/workflow/scenario.ts';
 import { graphRunsText, repeat } from '../traces/workflow/graphRuns.ts';
 import { findings } from './axe.ts';
 import { dropFile } from './dropFile.ts';
@@ -23,6 +26,19 @@ test('a workflow that misses the recorded times is not simulated', async ({ lab,
   await dropFile(page, 'runs.jsonl', graphRunsText([...narrow, ...wide]));
   await expect(page.getByRole('dialog')).toContainText('its simulation is unreliable');
   await expect(lab.button('Open in Playground')).toBeDisabled();
+});
+
+test('a limit under which a learned workflow would be wrong is not offered', async ({ lab, page }) => {
+  const nodes = { start: { next: [{ to: ['work'] }] }, work: { copies: 'width', seconds: 2 } };
+  const graph = JSON.stringify({ holdsFor: { concurrency: [0] }, nodes });
+  const scenario = {
+    ...WORKFLOW_SCENARIO,
+    agents: 4,
+    environment: { ...WORKFLOW_SCENARIO.environment, graph },
+  };
+  await lab.open(encodeLink({ scenario, commands: [], pinned: [], view: workflowView(scenario) }));
+  await expect(page.getByRole('slider', { name: /Token limit/ })).toBeVisible();
+  await expect(page.getByRole('slider', { name: /Concurrent calls/ })).toHaveCount(0);
 });
 
 test('LangGraph runs open beside their simulation, and one width gets a question', async ({ lab, page }) => {

@@ -39,6 +39,20 @@ function recordedRuns({ recorded, widths, hasTokens, work }: LearnedWorkflow): M
   };
 }
 
+/** The settings under which the prediction is not withheld. Undefined if that is all of them. */
+function findRestrictions(learned: LearnedWorkflow): Workflow['holdsFor'] {
+  const { missesTime, missesTokens, widthObstacle, widths, limitWarnings, concurrency } = learned;
+  if (missesTime || missesTokens) return { width: [] };
+  const misapplied = new Set(limitWarnings.flatMap(({ limits }) => limits));
+  if (!widthObstacle && misapplied.size === 0) return undefined;
+  return {
+    ...(widthObstacle && { width: widths }),
+    // A limit that the recorded runs had too is already part of their times.
+    ...(misapplied.has('concurrency') && { concurrency: concurrency ? [0, concurrency] : [0] }),
+    ...(misapplied.has('requestsPerMinute') && { requestsPerMinute: [0] }),
+  };
+}
+
 /**
  * It opens in Scaling beside the recorded runs, unless there is no width to vary or none can be predicted
  * (`widthObstacle`). `priced` is the learned graph with prices. The last argument overrides the width, which defaults
@@ -58,11 +72,10 @@ export function learnedWorkflowDocument(
       ...serverValues(learned.server),
       ...(learned.concurrency && { concurrency: learned.concurrency }),
       ...limits,
-      graph: JSON.stringify(priced),
+      graph: JSON.stringify({ ...priced, holdsFor: findRestrictions(learned) }),
     },
   };
   const view = workflowView(scenario);
-  if (learned.widthObstacle) view.controls = view.controls?.filter((control) => control !== 'agents');
   const canScale = learned.widths.length > 0 && !learned.widthObstacle;
   return {
     scenario,

@@ -36,8 +36,8 @@ export function workflowView(scenario: Scenario): ViewSettings {
     subject: 'environment',
     charts: ['environment.seconds', isPriced ? 'environment.dollars' : 'environment.tokens'],
     controls: [
-      ...(nodes.some(({ copies }) => copies === 'width') ? ['agents'] : []),
-      'environment.concurrency',
+      ...(nodes.some(({ copies }) => copies === 'width') && !workflow.holdsFor?.width ? ['agents'] : []),
+      ...(workflow.holdsFor?.concurrency ? [] : ['environment.concurrency']),
       'environment.tokensPerMinute',
       'environment.whenFull',
     ],

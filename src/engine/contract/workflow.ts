@@ -108,7 +108,12 @@ export interface WorkflowNode {
   assumed?: readonly AssumableField[];
 }
 
+/** The settings for which a learned workflow may hold at only some values. */
+export const restrictableSettings = ['width', 'concurrency', 'requestsPerMinute'] as const;
+
 export interface Workflow {
+  /** A run is refused at any other value of these settings, because its result would be wrong. */
+  holdsFor?: Readonly<Partial<Record<(typeof restrictableSettings)[number], readonly number[]>>>;
   /** "steps" (the default): each step waits for the whole previous step. "eager": only for the nodes that led to it. */
   schedule?: 'steps' | 'eager';
   /** "strict" (the default): a join waits for all of its nodes. "inclusive": only while a path can still reach it. */

@@ -66,7 +66,7 @@ export interface WorkflowReport {
   prediction: WorkflowPrediction;
   /** Set if the settings put the 95th percentile far above every recorded run. */
   p95Reason?: string;
-  /** For `run` and `study`. Its number of agents is the width. */
+  /** For `run` and `study`. Its number of agents is the width. They refuse it where a prediction is withheld. */
   scenario: Scenario;
   warnings: string[];
 }

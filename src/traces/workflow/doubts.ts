@@ -153,15 +153,17 @@ function findUnsharedNode(runs: readonly RecordedRun[], nodes: readonly string[]
 
 export function findDoubts(pilot: Pilot, observations: ReadonlyMap<string, Observation[]>): Doubts {
   const nodes = [...observations];
-  const widthObstacle = nodes
+  const unevenGrowth = nodes
     .flatMap(([name, own]) => (pilot.wideNodes.has(name) ? [] : (describeGrowth(name, own) ?? [])))
     .at(0);
+  const sharing = 'the calls of one model among several slow each other, which a workflow cannot express';
+  const widthObstacle = pilot.hasOmittedServer && pilot.widths.length > 0 ? sharing : unevenGrowth;
   const unshared = findUnsharedNode(pilot.runs, [...observations.keys()]);
   return {
     warnings: [
       ...(unshared
         ? [
-            `All runs of one file or folder have ${unshared}, and none of another. If they are of different systems, learn each alone: here they are simulated as branches of one.`,
+            `All runs of one file or folder have ${unshared}, and none of another. They seem to be of different systems, so nothing is predicted. Learn each alone, or put the runs of one system into one file.`,
           ]
         : []),
       ...(widthObstacle ? [`Other widths cannot be predicted: ${widthObstacle}.`] : []),

@@ -109,6 +109,7 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
   const needsWork = wideNodes.size > 0 && !variesWidth;
   const recorded = runs.map(totalsOf);
   const doubts = findDoubts(pilot, observations);
+  const isNoWorkflow = doubts.isMixed || pilot.hasLoneNodes;
   const warnings = [...pilot.warnings];
   for (const [name, sources] of ambiguous)
     warnings.push(`The traces do not show which of ${listSome(sources)} leads to ${name}.`);
@@ -129,8 +130,8 @@ export function learnFromPilot(pilot: Pilot, work?: WorkRule): LearnedWorkflow {
     recorded,
     bills: new Map(callsByNode.map((node) => [node.name, createBills(node.calls)])),
     ...doubts,
-    missesTime: doubts.missesTime || comparison.missed.has('seconds'),
-    missesTokens: comparison.missed.has('tokens'),
+    missesTime: doubts.missesTime || isNoWorkflow || comparison.missed.has('seconds'),
+    missesTokens: isNoWorkflow || comparison.missed.has('tokens'),
     warnings,
   };
 }

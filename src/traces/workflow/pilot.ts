@@ -40,6 +40,10 @@ export interface Pilot {
   concurrency?: number;
   /** Set if the calls slow each other. */
   server?: SharedServer;
+  /** The calls of one model among several slow each other, which a workflow with its one server cannot express. */
+  hasOmittedServer: boolean;
+  /** Most nodes occur in one run only, so that their laws describe no other run. */
+  hasLoneNodes: boolean;
   warnings: string[];
 }
 
@@ -82,20 +86,23 @@ function checkRecurrence(runs: readonly RecordedRun[]): string[] {
   const areUnrelated = 2 * (max(runCounts.values()) ?? 0) <= runs.length;
   const finding = `${lone.length} of ${runCounts.size} nodes occur in one run only (${listSome(lone)})`;
   if (areUnrelated) throw new RangeError(`${finding}; expected runs of one workflow, whose span names recur`);
-  return [`${finding}, so the prediction is unreliable. Copies of a node need the same name in every run.`];
+  return [`${finding}, so nothing is predicted. Copies of a node need the same name in every run.`];
 }
 
-/** A simulated workflow has one server, so the slowdown of one model among several is only reported. */
-function readServer(traces: readonly Trace[], visits: readonly Visit[]): Pick<Pilot, 'server' | 'warnings'> {
+function readServer(
+  traces: readonly Trace[],
+  visits: readonly Visit[],
+): Pick<Pilot, 'server' | 'hasOmittedServer' | 'warnings'> {
   const nodes = new Map(visits.flatMap((visit) => callsOf([visit]).map((call) => [call, visit.node])));
   const servers = findSharedServers(traces, nodes);
   const calls = traces.flatMap(({ spans }) => spans.filter(({ kind, usage }) => kind === 'llm' && usage));
   const isOneServer = new Set(calls.map(({ model }) => model)).size === 1;
   const consequence = isOneServer
     ? 'The prediction includes this, for one run at a time. A full KV cache is not predicted: in the simulation, limit the concurrent calls to the server’s slots.'
-    : 'With several models, the prediction leaves this out, and is too low at a larger width.';
+    : 'With several models, the simulation leaves this out.';
   return {
     server: isOneServer ? servers.at(0) : undefined,
+    hasOmittedServer: !isOneServer && servers.length > 0,
     warnings: servers.map((server) => `${describeSharing(server)} ${consequence}`),
   };
 }
@@ -157,10 +164,11 @@ export function readPilot(traces: readonly Trace[]): Pilot {
     ({ width }) => width,
   );
   const omitted = traces.length - runs.length;
-  const { server, warnings } = readServer(traces, runs.flatMap(visitsOf));
+  const { server, hasOmittedServer, warnings } = readServer(traces, runs.flatMap(visitsOf));
   if (omitted > 0)
     warnings.push(`Traces without a finished run of the workflow, which are left out: ${omitted}.`);
-  warnings.push(...checkRecurrence(runs));
+  const ofLoneNodes = checkRecurrence(runs);
+  warnings.push(...ofLoneNodes);
   const wideNodes = findWideNodes(runs);
   return preserveQueueing({
     runs,
@@ -169,6 +177,8 @@ export function readPilot(traces: readonly Trace[]): Pilot {
     wideNodes,
     variesWidth: [...runsByWidth.values()].filter((count) => count >= MIN_RUNS_PER_WIDTH).length > 1,
     server,
+    hasOmittedServer,
+    hasLoneNodes: ofLoneNodes.length > 0,
     warnings,
   });
 }

@@ -2,6 +2,7 @@ import { range } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { learnedWorkflowDocument } from '../../../src/document/links/learnedWorkflow.ts';
 import { learnWorkflow, type WorkflowSettings } from '../../../src/node/package/workflow.ts';
+import { run as simulate } from '../../../src/node/package/run.ts';
 import { defaultsOf } from '../../../src/engine/contract/params.ts';
 import { params } from '../../../src/engine/modules/environments/workloads/workflow/params.ts';
 import type { TraceSet } from '../../../src/traces/model.ts';
@@ -229,6 +230,32 @@ describe('where the method fails', () => {
       meanTokens: { value: 26 * TOKENS },
     });
     expect(warnings.join()).toContain('nested fan-out');
+  });
+
+  it('gives a scenario that runs only where a time is predicted', () => {
+    const team = within('team', fanOut(3), agent('team'));
+    const { scenario } = learnWorkflow(
+      recordProgram((width) => around(together(...copies(width, () => team)))),
+    );
+    expect(simulate(scenario, { seconds: 100 }).measures['environment.seconds']).toBeCloseTo(4);
+    expect(() => simulate(scenario, { seconds: 100, set: { 'environment.concurrency': 4 } })).toThrow(
+      'environment.concurrency: 4; expected 0',
+    );
+    const raced = learnWorkflow(recordProgram((width) => around(race(...entrants(width)))));
+    expect(() => simulate(raced.scenario, { seconds: 100 })).toThrow('does not reproduce the runs');
+  });
+
+  it.each<[string, (width: number, run: number) => Program]>([
+    ['two systems', (width) => inTurn(fanOut(width), ask(width > 2 ? 'sort' : 'list'))],
+    [
+      'nodes that never recur',
+      (width, at) => inTurn(fanOut(width), ask(`${'x'.repeat(at + 1)}${'y'.repeat(width)}`)),
+    ],
+  ])('predicts nothing from the runs of %s', (_name, program) => {
+    expect(learnWorkflow(recordProgram(program)).prediction).toMatchObject({
+      medianSeconds: { value: NaN },
+      meanTokens: null,
+    });
   });
 
   it('warns that an agent with tools holds a slot', () => {

@@ -44,8 +44,9 @@ it('does not take a node that is slower at every width for sharing', () => {
   expect(readPilot(record(byNode).traces)).toMatchObject({ server: undefined, warnings: [] });
 });
 
-it('only reports the slowdown of one model among several', () => {
+it('predicts no other width if one model among several is slowed', () => {
   const { server, warnings } = learnWorkflow(record(shared, 'gpt-4o'));
   expect(server).toBeUndefined();
   expect(warnings.join()).toMatch(/gpt-4o-mini slow each other.*leaves this out/);
+  expect(() => learnWorkflow(record(shared, 'gpt-4o'), { width: 16 })).toThrow('expected a recorded one');
 });

@@ -1,5 +1,6 @@
 import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
+import { restrictableSettings, type Workflow } from '../../../../contract/workflow.ts';
 import { readJson } from '../../../../parsing/json.ts';
 import { patterns } from './patterns.ts';
 import { type Plan, planWorkflow } from './plan.ts';
@@ -234,6 +235,19 @@ export type Values = ValuesOf<typeof params>;
 
 /** The parameters, and the number of agents as the width. */
 export type Settings = Values & { width: number };
+
+/** Throws a RangeError if a learned workflow would give a wrong result under these settings. */
+export function checkHolds({ holdsFor }: Workflow, settings: Settings): void {
+  for (const key of restrictableSettings) {
+    const allowed = holdsFor?.[key];
+    if (!allowed || allowed.includes(settings[key])) continue;
+    throw new RangeError(
+      allowed.length === 0
+        ? 'environment.graph: this workflow does not reproduce the runs that it was learned from, so it is not simulated'
+        : `${key === 'width' ? 'agents' : `environment.${key}`}: ${settings[key]}; expected ${allowed.join(' or ')}, because this learned workflow would give a wrong time otherwise`,
+    );
+  }
+}
 
 /** A study plans the same text for every run, and a learned workflow can be long. */
 let latest: { graph: string; plan: Plan } | undefined;

@@ -14,6 +14,7 @@ import {
   MAX_COPIES,
   MAX_NAME_LENGTH,
   MAX_NODES,
+  restrictableSettings,
   START,
   type Workflow,
 } from '../../../../contract/workflow.ts';
@@ -138,6 +139,9 @@ const workflow = objectOf(
   {
     schedule: oneOf('steps', 'eager'),
     joins: oneOf('strict', 'inclusive'),
+    holdsFor: objectOf(
+      Object.fromEntries(restrictableSettings.map((key) => [key, listOf(numberIn(0, MAX_AMOUNT))])),
+    ),
     nodes: (value, path) =>
       isObject(value) ? checkNodes(value) : rejectValue(path, value, 'an object of nodes'),
   },
