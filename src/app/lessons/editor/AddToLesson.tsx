@@ -31,11 +31,11 @@ import { LineField, SelectField, TextField } from './fields.tsx';
 function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson, replaced?: Step): Step {
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog, tour);
-  // A step is its own start, and hides its answer with a prediction.
+  // A step is its own start, has its own text, and hides its answer with a prediction.
   fresh.playground &&= {
     ...fresh.playground,
     start: undefined,
-    view: { ...fresh.playground.view, hidesAnswer: undefined },
+    view: { ...fresh.playground.view, headline: undefined, hidesAnswer: undefined },
   };
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
