@@ -6,7 +6,8 @@ import { shallow } from 'zustand/shallow';
 import { plainText } from '../../../content/examples/finding.ts';
 import type { AnswerHeadline } from '../../../findings/answer.ts';
 import { useCommand } from '../../common/commands.ts';
-import { Lazy } from '../../common/Lazy.tsx';
+import { Lazy, preloadLazy } from '../../common/Lazy.tsx';
+import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useAllows } from '../host.ts';
 import { useSlidePart } from '../slideParts.ts';
 import { useSource } from '../source.ts';
@@ -63,6 +64,10 @@ export function Headline({ headline: measured, className = '', children }: Headl
   useReportNamedRuns(measured);
   const canType = useAllows('headline') && !isOnSlide;
   const [isTyping, setTyping] = useState(false);
+  useEffect(() => {
+    // Keys that are pressed before the field has arrived would act as shortcuts.
+    if (canType) void afterFirstPicture().then(() => preloadLazy(loadField));
+  }, [canType]);
   const pencil = useRef<HTMLButtonElement>(null);
   useCommand(canType ? { label: TYPE_LABEL, keywords: 'slide, title', run: () => setTyping(true) } : null);
   /** A click on a link, or one that ends a selection, starts no edit. */
