@@ -1,6 +1,5 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
 import { originalOf } from './links/exampleLink.ts';
-import { withoutFormerRange } from './links/formerRanges.ts';
 import type { PlaygroundDocument, RunSpec, ScalingSettings } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
 import { locateDesigns, runsOf } from './designs.ts';
@@ -76,7 +75,7 @@ const EXPERIMENT: readonly (keyof ScalingSettings)[] = [
 /** Whether the user has given an example's curve another measure, axis, range or number of seeds. */
 export function hasOtherExperiment(document: PlaygroundDocument): boolean {
   const original = originalOf(document);
-  const chosen = withoutFormerRange(document);
+  const chosen = document.view.scaling ?? {};
   return original !== undefined && EXPERIMENT.some((key) => chosen[key] !== original.view.scaling?.[key]);
 }
 

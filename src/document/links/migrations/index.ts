@@ -7,6 +7,7 @@ import { MODEL_REVISION } from '../savedFile.ts';
 import { withFormerDefaults } from './defaults.ts';
 import { withPresentParameters } from './parameters.ts';
 import { withPresentPictures } from './pictures.ts';
+import { withPresentRange } from './ranges.ts';
 import { withPresentRoles } from './roles.ts';
 
 /** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
@@ -24,7 +25,7 @@ export const migrateRun = <Run extends RunSpec>(
 
 /** Brings up to date how a document is shown. Its runs stay as they are. */
 export const migrateView = (document: PlaygroundDocument): PlaygroundDocument =>
-  withPresentPictures(document);
+  withPresentRange(withPresentPictures(document));
 
 /** For a scenario that is stored without commands, as in the header of a study's table. */
 export const migrateScenario = (scenario: unknown): unknown =>

@@ -1,6 +1,6 @@
 /** A link stores its example's range of sizes. Where the example now has stops, an earlier default gives way to them. */
-import type { PlaygroundDocument, ScalingSettings } from '../../content/schema/document.ts';
-import { originalOf } from './exampleLink.ts';
+import type { PlaygroundDocument, ScalingSettings } from '../../../content/schema/document.ts';
+import { originalOf } from '../exampleLink.ts';
 
 const FIELDS = ['against', 'from', 'to', 'steps', 'spacing', 'seeds'] as const;
 
@@ -19,16 +19,18 @@ const formerRanges: Readonly<Partial<Record<string, ScalingSettings>>> = {
   recommenders: { from: 1, to: 32, steps: 6, seeds: 12 },
 };
 
-/** The settings to measure with. The document keeps its own, and a lesson with other runs keeps its range. */
-export function withoutFormerRange(document: PlaygroundDocument): ScalingSettings {
+/** A lesson that compares other runs than the example does keeps its range. */
+export function withPresentRange(document: PlaygroundDocument): PlaygroundDocument {
   const { scaling = {} } = document.view;
   const original = originalOf(document);
   const former = formerRanges[original?.example ?? ''];
-  if (!former || !document.display?.sliderStops) return scaling;
-  if (original?.pinned.length !== document.pinned.length) return scaling;
-  if (FIELDS.some((field) => scaling[field] !== former[field])) return scaling;
-  return {
-    ...scaling,
-    ...Object.fromEntries(FIELDS.map((field) => [field, original.view.scaling?.[field]])),
-  };
+  if (!former || !document.display?.sliderStops) return document;
+  if (original?.pinned.length !== document.pinned.length) return document;
+  if (FIELDS.some((field) => scaling[field] !== former[field])) return document;
+  const isRange = ([key]: [string, unknown]): boolean => FIELDS.some((field) => field === key);
+  const entries = [
+    ...Object.entries(scaling).filter((entry) => !isRange(entry)),
+    ...Object.entries(original.view.scaling ?? {}).filter(isRange),
+  ];
+  return { ...document, view: { ...document.view, scaling: Object.fromEntries(entries) } };
 }
