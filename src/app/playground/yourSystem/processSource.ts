@@ -1,3 +1,4 @@
+import { savedRowsOf } from '../../../document/savedRows.ts';
 import type { AnswerSource, SourceParts } from '../source.ts';
 import { ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessDock, ProcessEditor, ProcessSheet } from './ProcessEditor.tsx';
@@ -21,7 +22,7 @@ const runParts: Partial<AnswerSource> = {
 
 /** Your system answers only for the number of agents. Another axis, or a table on its own, gets the general Scaling tab. */
 export const processParts: SourceParts = (_, { view }) => {
-  const { against = 'agents', mapBy } = view.scaling ?? {};
-  const isOwnAxis = against === 'agents' && !mapBy && !view.measured?.alone;
+  const { against = 'agents' } = view.scaling ?? {};
+  const isOwnAxis = against === 'agents' && !savedRowsOf(view.scaling) && !view.measured?.alone;
   return isOwnAxis ? { ...runParts, Scaling: ProcessScaling } : runParts;
 };
