@@ -76,6 +76,21 @@ describe('decentralized SGD', () => {
     expect(state.rounds).toBe(rounds);
   });
 
+  // Agent 1 is at 0, where it has no gradient. It has one link, and the hub has three.
+  it.each([
+    { weights: 'metropolis', model: 8 / (1 + 3) },
+    { weights: 'equal', model: 8 / (1 + 1) },
+  ])('with $weights weights, a leaf moves to $model towards a hub at 8', ({ weights, model }) => {
+    const { world, state } = openLayer<State>('learner', {
+      environment,
+      topology: { id: 'star' },
+      learner: { id: 'decentralized-sgd', periodSeconds: 1, weights },
+    });
+    state.models.set([8, 0, 0, 0]);
+    world.advance(1.5);
+    expect(state.models[1]).toBeCloseTo(model, 9);
+  });
+
   // Agent 0 is at 0, where it has no gradient. The median distance is 2, and each model has the weight 1/4.
   it.each([
     { screens: true, farthest: 4, model: (1 + 2 + 4) / 4 },
