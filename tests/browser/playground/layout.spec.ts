@@ -1,3 +1,4 @@
+import type { Route } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
@@ -279,4 +280,18 @@ test.describe('on a first visit', () => {
       await expect(page.locator('.playground-tile[aria-busy=true]')).toHaveCount(0);
       await expect(page.locator('body')).toHaveAttribute('data-seen', /^[^|]+$/);
     });
+
+  test('results that arrive after the picture do not resize it', async ({ lab, page }) => {
+    const request = new Promise<Route>((resolve) => void page.route(/assets\/results-/, resolve));
+    await page.goto(`${lab.address}#playground?example=shared-learning`);
+    const picture = page.locator('canvas.viz-layer').first();
+    const figure = page.locator('.playground-number').first();
+    await expect(page.getByRole('list', { name: 'Legend' }).first()).toBeVisible();
+    await expect(figure).toHaveAttribute('data-result', 'false');
+    await page.evaluate(() => document.fonts.ready);
+    const before = await picture.boundingBox();
+    await (await request).continue();
+    await expect(figure).toHaveAttribute('data-result', 'true');
+    expect(await picture.boundingBox()).toEqual(before);
+  });
 });
