@@ -1,11 +1,11 @@
 /**
  * How far the picture lags behind the finger in a continuous drag, and the page's memory over a hundred drags.
- * MURMURATION_EXAMPLES chooses among the cards, by ids with commas between.
+ * MURMURATION_EXAMPLES measures only the lag of some examples, by ids with commas between, each in several visits.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { quantile } from 'd3';
 import {
   collectGarbage,
-  describeLatencies,
   listCards,
   newPage,
   printRow,
@@ -20,6 +20,7 @@ const WITHOUT_SIZE = new Set(['larger-world', 'trust', 'self-healing']);
 /** The finger crosses the track in this time, and reports its place this often. */
 const [TRACK_MS, MOVE_MS] = [1500, 16];
 const LOOK_MS = 3000;
+const VISITS = 5;
 const [SAMPLES, DRAGS_PER_SAMPLE] = [10, 10];
 
 /**
@@ -94,10 +95,9 @@ async function drag(slider) {
   await mouse.up();
 }
 
-await withBrowser(async (bench) => {
-  const cards = process.env.MURMURATION_EXAMPLES?.split(',') ?? (await listCards(bench));
-  const ids = [...new Set(['hidden-picture', ...cards])].filter((id) => !WITHOUT_SIZE.has(id));
-  const fragments = ['lessons/when-and-why/1', ...ids.map((id) => `playground?example=${id}`)];
+/** Drags once in a visit to each address. @param {Bench} bench @param {string} name @param {string[]} fragments */
+async function printLag(bench, name, fragments) {
+  /** @type {number[]} */
   const lags = [];
   for (const fragment of fragments) {
     const slider = await openSlider(bench, fragment);
@@ -107,14 +107,16 @@ await withBrowser(async (bench) => {
     lags.push(...(await log.evaluate((one) => one.lags)));
     await slider.page().close();
   }
+  const [median, ninthDecile] = [0.5, 0.9].map((share) => quantile(lags, share)?.toFixed(0));
   printRow(
-    `Page: lag of a continuous drag, ${fragments.length} pages`,
-    describeLatencies(lags.sort((a, b) => a - b)),
+    `Page: lag of a continuous drag, ${name}`,
+    `median ${median} ms, ninth decile ${ninthDecile} ms`,
     'median ≤ 100 ms',
   );
-});
+}
 
-await withBrowser(async (bench) => {
+/** @param {Bench} bench */
+async function printMemory(bench) {
   const slider = await openSlider(bench, 'playground?example=hot-service');
   const session = await bench.browser.newBrowserCDPSession();
   const samples = [];
@@ -128,4 +130,15 @@ await withBrowser(async (bench) => {
     `${samples.join(', ')} MB`,
     'levels off',
   );
+}
+
+const chosen = process.env.MURMURATION_EXAMPLES?.split(',');
+await withBrowser(async (bench) => {
+  for (const id of chosen ?? []) await printLag(bench, id, Array(VISITS).fill(`playground?example=${id}`));
+  if (chosen) return;
+  const cards = await listCards(bench);
+  const ids = [...new Set(['hidden-picture', ...cards])].filter((id) => !WITHOUT_SIZE.has(id));
+  const fragments = ['lessons/when-and-why/1', ...ids.map((id) => `playground?example=${id}`)];
+  await printLag(bench, `${fragments.length} pages`, fragments);
 });
+if (!chosen) await withBrowser(printMemory);
