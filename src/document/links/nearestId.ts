@@ -1,4 +1,4 @@
-import { editDistance } from '../../programs/sandbox/names.ts';
+import { distance as editDistance } from 'fastest-levenshtein';
 
 /** The candidate whose id a mistyped or shortened one most likely means, unless none comes close. */
 export function findNearest<Candidate extends { id: string }>(
