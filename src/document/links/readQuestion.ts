@@ -24,6 +24,7 @@ import {
 import { findQuestion } from './questionLookup.ts';
 import { readDocument } from './readDocument.ts';
 import { FORMAT_VERSION } from './savedFile.ts';
+import { sortedJson } from './sortedJson.ts';
 
 /**
  * Parses a question link. In place of a long text, a link has a reference, which is looked up in `texts`. Null if it
@@ -89,14 +90,6 @@ function dropLeftoverParameters(saved: Scenario, { question, setting }: Question
   return scenario;
 }
 
-/** JSON that does not depend on the order of keys. */
-const canonicalJson = (value: unknown): string =>
-  JSON.stringify(value, (_, field: unknown) =>
-    isObject(field)
-      ? Object.fromEntries(Object.entries(field).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-      : field,
-  );
-
 /** Question files without a version date from when Independent teams voted by default. */
 function restoreDefaultVoting(scenario: Scenario, notices: string[]): Scenario {
   const { architecture } = scenario;
@@ -128,7 +121,7 @@ export function readQuestionFile({
 
   const scenario = dropLeftoverParameters(document.scenario, state);
   const commands = json.commands === undefined ? state.commands : document.commands;
-  const edited = canonicalJson([scenario, commands]) !== canonicalJson([scenarioOf(state), state.commands]);
+  const edited = sortedJson([scenario, commands]) !== sortedJson([scenarioOf(state), state.commands]);
   if (edited) {
     notices.push(
       `The file differs from the question "${state.question.id}" it was saved from; the file's scenario is used.`,
@@ -198,7 +191,7 @@ function editsBetween(before: JsonObject, after: JsonObject, prefix = ''): JsonO
     const [old, now] = [before[key], after[key]];
     if (isObject(old) && isObject(now) && old.id === now.id)
       Object.assign(edits, editsBetween(old, now, `${prefix}${key}.`));
-    else if (canonicalJson(old) !== canonicalJson(now)) edits[prefix + key] = now;
+    else if (sortedJson(old) !== sortedJson(now)) edits[prefix + key] = now;
   }
   return edits;
 }

@@ -1,5 +1,5 @@
 /** What makes a lesson, a step, a question and a task the same one after an edit. */
-import { isObject } from '../../../engine/contract/values.ts';
+import { sortedJson } from '../../../document/links/sortedJson.ts';
 import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 
 /** One version of a lesson. Its copy for students has the same identity. */
@@ -20,12 +20,8 @@ export function hashText(text: string): string {
   return `${text.length}-${hash}`;
 }
 
-/** A replacer for `JSON.stringify`, so that a hash does not depend on the order of keys. */
-const sortKeys = (_: string, value: unknown): unknown =>
-  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-
 // Result files store these hashes, so the form of what is hashed must not change.
-const hashJson = (value: unknown): string => hashText(JSON.stringify(value, sortKeys));
+const hashJson = (value: unknown): string => hashText(sortedJson(value));
 
 export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
 

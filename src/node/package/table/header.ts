@@ -3,6 +3,7 @@ import { firstSeedIndex, parseShard } from '../../../analysis/studies/shard.ts';
 import type { Study } from '../../../analysis/studies/study.ts';
 import { build } from '../../../analysis/build.ts';
 import { migrateScenario } from '../../../document/links/migrations/index.ts';
+import { sortedJson } from '../../../document/links/sortedJson.ts';
 import { isListOf, isObject } from '../../../engine/contract/values.ts';
 import { type RegisteredFile, registeredFiles } from '../register.ts';
 
@@ -83,9 +84,7 @@ function serializeField(study: Study, field: (typeof IDENTITY_FIELDS)[number]): 
   const value = field === 'scenario' ? migrateScenario(study.scenario) : study[field];
   if (field !== 'scenario' || !isObject(value)) return JSON.stringify(value) ?? 'none';
   // Neither a scenario's title nor the order of its keys affects results.
-  return JSON.stringify({ ...value, title: undefined }, (_, part: unknown) =>
-    isObject(part) ? Object.fromEntries(Object.entries(part).sort(([a], [b]) => (a < b ? -1 : 1))) : part,
-  );
+  return sortedJson({ ...value, title: undefined });
 }
 
 /** Describes the first difference between two studies, or returns null. Engines are not compared. */
