@@ -19,6 +19,7 @@ import {
 import { readControl } from '../../../src/app/playground/store/state.ts';
 import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
 import { keepRun, showAlone, startEditing } from '../../../src/app/playground/store/views.ts';
+import { tryTest } from '../../../src/app/playground/why/store/reasonTable.ts';
 import { tryRemedy } from '../../../src/app/playground/why/store/tryRemedy.ts';
 import { withAgentName } from '../../../src/app/session/genericCommands.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -181,6 +182,35 @@ describe('a click on a name', () => {
     controller.moveInHistory('undo');
     await settle();
     expect(readSelected(controller)).toBe(1);
+  });
+});
+
+describe('the Try of a reason’s test', () => {
+  it('reaches every design but no kept run, keeps the selection, and is one undo step', async () => {
+    const { controller, settle, readAll } = await openExample('gossip');
+    const [limit] = readAll('network.bandwidth');
+    keepRun(controller);
+    await settle();
+    toggleSelected(controller, 1);
+    await tryTest(controller, [{ path: 'network.bandwidth', value: 0 }]);
+    expect(readAll('network.bandwidth')).toEqual([0, 0, limit]);
+    expect(locateSelected(catalog, controller.state.document)).toBe(1);
+    controller.moveInHistory('undo');
+    await settle();
+    expect(readAll('network.bandwidth')).toEqual([limit, limit, limit]);
+  });
+
+  it('changes a setting that only a ticked run has', async () => {
+    const { controller, settle, readAll } = await openExample('erasure-coding');
+    await toggleRow(controller, { path: 'protocol' }, 'anti-entropy');
+    const before = readAll('protocol.periodSeconds');
+    expect(before[0]).toBeUndefined();
+    await tryTest(controller, [{ path: 'protocol.periodSeconds', value: 0.01 }]);
+    expect(readAll('protocol.periodSeconds').at(-1)).toBe(0.01);
+    expect(controller.state.document.pinned.at(-1)?.option).toBe('anti-entropy');
+    controller.moveInHistory('undo');
+    await settle();
+    expect(readAll('protocol.periodSeconds')).toEqual(before);
   });
 });
 

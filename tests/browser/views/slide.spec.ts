@@ -144,3 +144,29 @@ test('Your system’s slide is copied from another tab, and names the step of it
   );
   await expect(page.getByRole('tab', { name: 'Scaling' })).toHaveAttribute('aria-selected', 'true');
 });
+
+test('a slide about a selected loser has its reason and its tests, and without a reason says nothing', async ({
+  playground,
+  page,
+}) => {
+  await watchSlide(page);
+  await playground.open('playground?example=changing-picture&compare=topology');
+  const list = page.getByRole('group', { name: 'Compare' });
+  for (const name of [/^Star/, /^Small world/])
+    await list.getByRole('row', { name }).getByRole('checkbox').click();
+  await playground.button('Why?').click();
+  async function readSlideAbout(name: string): Promise<string> {
+    await page.locator('.playground-run-name').getByRole('button', { name, exact: true }).click();
+    await page.evaluate(() => (window.slideTexts = []));
+    const saved = page.waitForEvent('download');
+    await choose(playground, 'Slide');
+    await saved;
+    return readSlide(page);
+  }
+  const ofStar = await readSlideAbout('Star');
+  expect(ofStar).toMatch(/Small\s+world\s+beats\s+Star.*Star\s+is\s+behind\s+because/);
+  expect(ofStar).toMatch(/Why is Star behind Small world\?.*With equal weights 51% 62%/);
+  const ofGrid = await readSlideAbout('Grid');
+  expect(ofGrid).toMatch(/Small\s+world\s+beats\s+Grid/);
+  expect(ofGrid).not.toMatch(/behind|single\s+cause/);
+});

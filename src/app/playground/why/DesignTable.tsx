@@ -8,10 +8,12 @@ interface DesignTableProps {
   /** What the figures are of. It stands in the corner, which saves a line. */
   measure?: string;
   isStale: boolean;
+  /** Gives each row but the first, which is the present, a button. */
+  onTry?: (row: number) => void;
 }
 
 /** Settings and their results, with a column for each design. Each row's winner is marked. */
-export function DesignTable({ table, measure, isStale }: DesignTableProps): ReactNode {
+export function DesignTable({ table, measure, isStale, onTry }: DesignTableProps): ReactNode {
   const { columns, rows } = table;
   const runStyle = useRunStyle();
   return (
@@ -25,10 +27,11 @@ export function DesignTable({ table, measure, isStale }: DesignTableProps): Reac
               {detail && <small> {detail}</small>}
             </th>
           ))}
+          {onTry && <td />}
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ label, cells }) => (
+        {rows.map(({ label, cells }, row) => (
           <tr key={label}>
             <th scope="row">{label}</th>
             {cells.map(({ value, detail, isFigure, isWinner }, i) => (
@@ -48,6 +51,20 @@ export function DesignTable({ table, measure, isStale }: DesignTableProps): Reac
                 {detail && <small> {detail}</small>}
               </td>
             ))}
+            {onTry && (
+              <td>
+                {row > 0 && (
+                  <button
+                    type="button"
+                    className="link"
+                    aria-label={`Try: ${label}`}
+                    onClick={() => onTry(row)}
+                  >
+                    Try
+                  </button>
+                )}
+              </td>
+            )}
           </tr>
         ))}
       </tbody>

@@ -11,6 +11,7 @@ import { useController, usePlayground } from '../context.ts';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
 import { useSmallCurves } from '../scaling/useSmallCurves.ts';
 import { Why } from '../scaling/Why.tsx';
+import { useReason } from './useReason.ts';
 import { WhyPanel } from './WhyPanel.tsx';
 
 /** Whether a fault or an obstacle has clearly changed the result. The explanation of the curve knows nothing of it. */
@@ -27,6 +28,7 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
   const { setup, curves } = useSmallCurves(scaling);
   const isDragging = usePlayground('dragged') !== null;
   const isReady = scaling.isCurrent && !isDragging && curves.every(({ isFinal }) => isFinal);
+  const { reason, isAwaited: awaitsReason } = useReason(scaling);
   const trials = useMemo(() => setUpTrials(setup), [setup]);
   const mechanism = useMemo(() => {
     if (!isReady) return undefined;
@@ -40,7 +42,7 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
   const [final, setFinal] = useState(mechanism);
   if (mechanism && mechanism !== final) setFinal(mechanism);
   function explain(causes?: Causes): ReactNode {
-    if (!final) return <p className="muted">Measuring…</p>;
+    if (!final || (awaitsReason && isReady)) return <p className="muted">Measuring…</p>;
     // A general explanation is of the curve's shape, and would be read as that of the changes.
     const applies = final.evidence ? !isDisturbed(scaling, causes) : !causes;
     return applies && <Why {...final} isAsked />;
@@ -50,7 +52,11 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
     controller.setView({ main: 'scaling', ...(showsMap && { when: false }) });
   }
   return (
-    <WhyPanel setup={trials} hasCardWords={!hasGeneralWords(setup)} {...{ isReady, explain }}>
+    <WhyPanel
+      setup={trials}
+      hasCardWords={!hasGeneralWords(setup)}
+      {...{ isReady, explain, reason, awaitsReason }}
+    >
       <button type="button" className="link" onClick={showEvidence}>
         More in Scaling
       </button>

@@ -4,6 +4,7 @@ import { say } from '../../../content/examples/finding.ts';
 import { modulesOf } from '../../../document/parameters.ts';
 import { findAction } from '../../../document/settle.ts';
 import { findKeptStart } from '../../../document/start.ts';
+import type { Reason } from '../../../findings/compare/reasons/reason.ts';
 import type { Causes } from '../../../findings/why/causes.ts';
 import { findUndoing, rankRemedies } from '../../../findings/why/remedies.ts';
 import type { TrialSetup } from '../../../findings/why/trials.ts';
@@ -12,7 +13,7 @@ import { downloadFile } from '../../common/download.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { SlideCauses } from '../../views/export/draw/slide/slide.ts';
-import { useController, usePlayground } from '../context.ts';
+import { useController, usePlayground, useSelectedRun } from '../context.ts';
 import { Phrase } from '../headline/Phrase.tsx';
 import { useOffersAllControls } from '../host.ts';
 import { useSlidePart } from '../slideParts.ts';
@@ -31,6 +32,7 @@ import {
 } from './store/rows.ts';
 import { tabulateCauses } from './store/causeTable.ts';
 import { describeCauses, describeRemedies, needsRemedy } from './store/notes.ts';
+import { tabulateReason, titleReason, tryTest } from './store/reasonTable.ts';
 import { remedyJobsFor } from './store/trialJobs.ts';
 import { tryRemedy } from './store/tryRemedy.ts';
 import { type TrialsProps, useCauses } from './useCauses.ts';
@@ -48,6 +50,9 @@ interface WhyPanelProps extends TrialsProps {
   hasCardWords?: boolean;
   /** How the system works, if that explains a result with these causes. */
   explain?: (causes?: Causes) => ReactNode;
+  /** Why one of the headline's designs is behind the other. It comes first, and replaces the explanation. */
+  reason?: Reason;
+  awaitsReason?: boolean;
   /** Further links at the foot. */
   children?: ReactNode;
 }
@@ -139,7 +144,15 @@ function useRemedies(current: TrialSetup | undefined, isSettled: boolean) {
 }
 
 /** The answer to “Why?”: what each of the visitor's changes did, how the system works, and what would help. */
-export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: WhyPanelProps): ReactNode {
+export function WhyPanel({
+  setup,
+  isReady,
+  hasCardWords,
+  explain,
+  reason,
+  awaitsReason = false,
+  children,
+}: WhyPanelProps): ReactNode {
   const controller = useController();
   const document = usePlayground('document');
   const panel = useRef<HTMLDivElement>(null);
@@ -151,8 +164,15 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
   // A lesson or an embed that offers only some controls shows the remedies, but cannot apply them.
   const canTry = useOffersAllControls();
   const isDragging = usePlayground('dragged') !== null;
+  // Remedies are sought for the current run, and would be read as those of a selected one.
+  const isAboutOther = (useSelectedRun() ?? 0) > 0;
   const { current, causes, line, isAwaited: awaitsCauses } = useCauses({ setup, isReady });
-  const { remedies, isBusy: seeksRemedies, isStale, goOn } = useRemedies(current, isReady && !isDragging);
+  const {
+    remedies,
+    isBusy: seeksRemedies,
+    isStale,
+    goOn,
+  } = useRemedies(isAboutOther ? undefined : current, isReady && !isDragging);
 
   const startLabel = findKeptStart(document) ? 'Kept run' : 'Before your changes';
   const found = causes?.value;
@@ -180,7 +200,9 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
   const hasCauses = wasChanged || (awaitsCauses && !isDragging && Boolean(setup?.changes.length));
   const causeSubject = causes && found && nameCauseSubject(found, causes.setup);
   const causeNote = causes && wasChanged ? describeCauses(causes) : MEASURING;
-  const explanation = explain?.(found);
+  const explanation = reason ? false : explain?.(found);
+  const tested = setup ? nameSubject(setup, nameBasis('mean', setup)).measure : 'Result';
+  const tests = reason && tabulateReason(reason);
 
   const firstRemedy = remedyRows.at(0);
   const remedySubject =
@@ -201,11 +223,13 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
 
   useSlidePart('why', {
     // The remedies take long to measure, so a slide has them only if the panel has nothing else.
-    isBusy: awaitsCauses || (!hasCauses && !explanation && seeksRemedies),
+    isBusy: awaitsReason || (!reason && (awaitsCauses || (!hasCauses && !explanation && seeksRemedies))),
     causes: chooseSlideRows(),
   });
 
   function chooseSlideRows(): SlideCauses | undefined {
+    // The line under the slide's headline has the reason's words.
+    if (reason?.sentence.length && tests) return { title: titleReason(reason), rows: [], table: tests };
     if (causes && hasCauses) {
       const subject = causeSubject && wordSubject(causeSubject);
       return { title: CAUSES, subject, rows: shownCauses, table, note: say`${causeNote}` };
@@ -223,6 +247,11 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
     tryRemedy(controller, remedies.setup, offered[index]).catch(showError);
   }
 
+  function applyTest(row: number): void {
+    keepFocus();
+    tryTest(controller, reason?.rows[row].changes ?? []).catch(showError);
+  }
+
   function tryMore(): void {
     keepFocus();
     goOn();
@@ -231,6 +260,21 @@ export function WhyPanel({ setup, isReady, hasCardWords, explain, children }: Wh
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- Tab would skip the table, which has no button
     <div ref={panel} className="why-panel" style={style} role="group" aria-label="Why?" tabIndex={0}>
+      {reason && (
+        <Part name={titleReason(reason)} isBusy={false}>
+          <p>
+            <Phrase phrase={reason.cause.length > 0 ? reason.cause : reason.ruledOut} />
+          </p>
+          {tests && (
+            <DesignTable
+              table={tests}
+              measure={tested}
+              isStale={false}
+              onTry={canTry ? applyTest : undefined}
+            />
+          )}
+        </Part>
+      )}
       {hasCauses ? (
         <Part name={CAUSES} subject={table ? undefined : causeSubject} isBusy={awaitsCauses}>
           {hasCardWords && line.length > 0 && (

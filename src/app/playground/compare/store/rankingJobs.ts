@@ -2,18 +2,8 @@ import { type Ranking, rankOptions } from '../../../../findings/compare/ranking.
 import { type RankingSetup, resolveTick } from '../../../../findings/compare/setup.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { toggleRow } from '../../store/comparing.ts';
+import { loadShipped } from '../../why/store/shippedLists.ts';
 import { TrialJobs } from '../../why/store/trialJobs.ts';
-
-const files = import.meta.glob<Partial<Record<string, Ranking>>>('./*.json', {
-  base: '../../../../content/examples/lists',
-  import: 'default',
-});
-
-/** The list that ships with a featured example for these settings, if there is one and it arrives. */
-export async function loadShipped({ key, scaling }: RankingSetup): Promise<Ranking | undefined> {
-  const lists = await files[`./${scaling.document.example}.json`]?.().catch(() => undefined);
-  return lists?.[key];
-}
 
 export const rankingJobs = new TrialJobs<Ranking, RankingSetup>(
   async (runner, setup, report) => (await loadShipped(setup)) ?? rankOptions(runner, setup, report),
