@@ -32,15 +32,15 @@ export const startOf = (document: PlaygroundDocument): Scenario =>
   settingsOf(findKeptStart(document) ?? openingOf(document));
 
 /**
- * The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. Nor
- * does the reader go on editing the author's selected design, since a challenge marks the current run.
+ * The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. The
+ * author's selected design goes, since a challenge marks the current run, unless the headline must stay about it.
  */
-export function asGivenStart(document: PlaygroundDocument): PlaygroundDocument {
+export function asGivenStart(document: PlaygroundDocument, keepsSelected = false): PlaygroundDocument {
   const pinned = findKeptStart(document)
     ? document.pinned.map((run) => (run.linked ? run : { ...run, isGiven: true }))
     : document.pinned;
   const { selected, ...unselected } = document.view;
-  const view = selected === undefined || unselected.alone ? document.view : unselected;
+  const view = selected === undefined || keepsSelected || unselected.alone ? document.view : unselected;
   return { ...document, pinned, view, start: { ...withoutActions(document), isGiven: true } };
 }
 

@@ -33,7 +33,7 @@ function Title(): ReactNode {
 }
 
 function EmbeddedPlayground({ link, ...options }: EmbedOptions & { link: string }): ReactNode {
-  const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true }));
+  const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true, keepsSelected: true }));
   const { error } = useAsync(link, () => openLink(controller, link));
   useEffect(() => () => controller.close(), [controller]);
   useReplay(controller);

@@ -222,6 +222,14 @@ it('gives a lesson’s reader the controls of the current run, whichever design 
   expect(readControl(controller.state, 'architecture.lockShare')?.run).toBe(0);
 });
 
+it('keeps the design that an embed’s author has selected', async () => {
+  const controller = new PlaygroundController({ hasGivenStart: true, keepsSelected: true });
+  onTestFinished(() => controller.close());
+  const { document } = findExample('gossip');
+  await controller.open({ ...document, view: { ...document.view, selected: 'Broadcast' } });
+  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+});
+
 it('brings a rival back on the topology that has replaced the first one', async () => {
   const { controller, readAll } = await openExample('gossip');
   const first = controller.state.document.scenario.topology.id;

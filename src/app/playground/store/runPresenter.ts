@@ -23,14 +23,21 @@ interface PresenterParts {
   background: BackgroundRuns;
 }
 
+export interface StartOptions {
+  /** Lessons and embeds set it, so that Why? explains only what the user changes after opening. */
+  hasGivenStart?: boolean;
+  /** An embed sets it, so that its headline is about the design that its author has selected. */
+  keepsSelected?: boolean;
+}
+
 /** The last step of an opening or a swap: it hands open sessions to `LiveRuns`, and sets up their playback. */
 export class RunPresenter {
   private readonly parts: PresenterParts;
-  private readonly hasGivenStart: boolean;
+  private readonly start: StartOptions;
 
-  constructor(parts: PresenterParts, hasGivenStart: boolean) {
+  constructor(parts: PresenterParts, start: StartOptions) {
     this.parts = parts;
-    this.hasGivenStart = hasGivenStart;
+    this.start = start;
   }
 
   private get state(): PlaygroundState {
@@ -52,7 +59,8 @@ export class RunPresenter {
     const previousRun = isRevision ? this.findPreviousRun(document) : null;
 
     clock.pause();
-    const shown = this.hasGivenStart && !isRevision ? asGivenStart(document) : document;
+    const { hasGivenStart, keepsSelected } = this.start;
+    const shown = hasGivenStart && !isRevision ? asGivenStart(document, keepsSelected) : document;
     const state = { ...incoming, document: shown, previousRun, added: null, reachedDuration: false };
     live.takeOver({ sessions: [session], time: 0, state }, options);
     if (!isRevision) {
