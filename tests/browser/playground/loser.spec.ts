@@ -25,7 +25,7 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
   await playground.button('Why?').click();
   const reason = page.getByRole('region', { name: 'Why is Star behind Small world?' });
   await expect(reason.getByRole('row')).toHaveText([
-    'Average matchStarSmall world',
+    'Average match after 180 sStarSmall worldApply',
     'Now36%61%',
     'With equal weights51%62%Try',
     'No sending limit37%61%Try',
@@ -34,7 +34,8 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
 
   await playground.button('Try: With equal weights').click();
   const figures = page.locator('.playground-pane .playground-number strong');
-  await expect(figures.nth(1)).toHaveText('51%', PATIENCE);
+  // Away from the example's settings, the page takes 12 seeds where the table had 4.
+  await expect(figures.nth(1)).toHaveText('50%', PATIENCE);
   await expect(figures.nth(2)).toHaveText('62%');
   await playground.click('Undo');
   await expect(figures.nth(1)).toHaveText('36%', PATIENCE);

@@ -27,7 +27,11 @@ export function DesignTable({ table, measure, isStale, onTry }: DesignTableProps
               {detail && <small> {detail}</small>}
             </th>
           ))}
-          {onTry && <td />}
+          {onTry && (
+            <th scope="col">
+              <span className="visually-hidden">Apply</span>
+            </th>
+          )}
         </tr>
       </thead>
       <tbody>
