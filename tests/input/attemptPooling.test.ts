@@ -34,6 +34,11 @@ describe('a column under an unknown name', () => {
     expect(read(text, { group: 'stack' }).models).toEqual(['red', 'blue', 'green']);
   });
 
+  it('is not asked about if it holds the marks of single tests', () => {
+    const lines = partial.map((line) => line.replace('red', 'passed').replace(/blue|green/, 'failed'));
+    expect(read(csv('task,stack,correct', lines)).models).toEqual([undefined]);
+  });
+
   it('is offered as part of the task if each of its values belongs to one', () => {
     const lines = ['q1,fox', 'q1,owl', 'q2,elk', 'q2,bee'].flatMap((row) => [`${row},1`, `${row},0`]);
     expect(read(csv('task,story,correct', lines)).said).toBe(

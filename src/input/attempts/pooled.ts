@@ -8,6 +8,7 @@
  */
 
 import { group as groupBy } from 'd3';
+import { isNumeric } from '../numbers.ts';
 import { listSome, quote } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
 import type { Design } from './design.ts';
@@ -22,7 +23,7 @@ import {
   isTaskTextName,
   isVagueKeyName,
 } from './columnKinds.ts';
-import { isUnmarked } from './marks.ts';
+import { isUnmarked, parseGrade } from './marks.ts';
 import { ADDED } from './names.ts';
 
 /** With more values than this, a column "task" is taken to name single tasks. */
@@ -56,8 +57,11 @@ function createRegularityTest(finder: ColumnFinder, { task, group }: Design) {
   };
 }
 
+/** Whether some cell is neither a number nor a mark such as "passed". */
 const holdsText = ({ table }: ColumnFinder, column: number): boolean =>
-  cellsOf(table, column).some((cell) => !isUnmarked(cell) && !/^(?:[-+.\d]+|true|false)$/i.test(cell));
+  [...new Set(cellsOf(table, column))].some(
+    (cell) => !isUnmarked(cell) && !isNumeric(cell) && Number.isNaN(parseGrade(cell)),
+  );
 
 /** Doubts the pooling of rows that differ in a column by design, and not by the chance outcome of an attempt. */
 function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: readonly number[]): void {
@@ -93,14 +97,12 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
     const alternatives = columns.map((column) => [...design[role], column]);
     finder.doubt(role, `Attempts that differ in ${list} were pooled.`, alternatives);
   }
-  // Under an unknown name, irregular numbers and flags are measurements, and text that tells the mark is an outcome.
+  // Under an unknown name, numbers and marks are results of an attempt, and so is text that tells its mark.
   const [mark] = taken;
   const tellsMark = (column: number): boolean =>
     mark !== ABSENT && !variesWithin(finder.levels(mark), finder.levels(column));
   const mayNameSystems = (column: number): boolean =>
-    isInputName(names[column]) ||
-    hasSameMixInAllTasks(column) ||
-    (holdsText(finder, column) && !tellsMark(column));
+    isInputName(names[column]) || (holdsText(finder, column) && !tellsMark(column));
   finder.unclear.push(...settings.filter(mayNameSystems));
   offerToAdd('group', settings);
   offerToAdd('task', ids);
