@@ -109,10 +109,7 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
       read: (memory, context) => readPopulation(memory, context, 0)?.mean ?? 0,
     },
   ],
-  init(context) {
-    const { play, host, values } = context;
-    // Payoffs that are too large are refused before the run starts.
-    countSubsteps(context);
+  init({ play, host, values }) {
     const actions = play.actionCount();
     const strategies = new Float64Array(host.n * actions);
     for (let agent = 0; agent < host.n; agent++) {
