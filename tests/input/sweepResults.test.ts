@@ -69,8 +69,11 @@ describe('a limit on the steps', () => {
     expect(summarize(text)).toMatchObject({ runs: 9, alpha });
   });
 
-  it('biases a size at which only some runs finished', () => {
-    expect(summarize(capped(1650))).toMatchObject({ runs: 10, said: expect.stringContaining('too short') });
+  it('leaves out a size at which only some runs finished', () => {
+    expect(summarize(capped(1650))).toMatchObject({
+      runs: 9,
+      said: expect.stringContaining('the shorter ones'),
+    });
   });
 
   it('is only suspected if a single setting always takes equally long', () => {
