@@ -133,3 +133,15 @@ for (const [position, kind] of kinds.entries())
         },
       );
   });
+
+test('a refused storage goes unmentioned until a reader has answered', async ({ playground: app, page }) => {
+  await page.addInitScript(refusals.blocked);
+  await page.goto(`${process.env.MURMURATION_ADDRESS}#lessons/consensus/1`);
+  const notice = page.getByRole('alert').filter({ hasText: 'cannot save your work' });
+  const guess = page.getByRole('group', { name: 'Prediction' }).getByRole('button').first();
+  for (const index of [2, 1]) await app.picker('Lesson step').selectOption({ index });
+  await expect(guess).toBeVisible();
+  await expect(notice).toHaveCount(0);
+  await guess.click();
+  await expect(notice).toHaveCount(1);
+});

@@ -49,6 +49,9 @@ export const newWorkId = (): string =>
 
 export const keyOf = ({ kind, id }: Pick<WorkItem, 'kind' | 'id'>): string => `${PREFIX}${kind}.${id}`;
 
+/** Progress in which nothing was answered or tried only marks the reader's place, and is no work. */
+export const isBookmark = ({ kind, tag }: WorkItem): boolean => kind === 'progress' && tag === 'minor';
+
 /** Every item by its key, also the deleted and the damaged ones. */
 export const itemStore = createStore<ReadonlyMap<string, WorkItem>>(() => new Map());
 
@@ -149,11 +152,12 @@ export async function writeItem(changed: WorkItem): Promise<boolean> {
   const isLarge = changed.body !== undefined && encode(changed).length > MAX_INLINE_LENGTH;
   const item = isLarge ? { ...changed, bodyKey: changed.bodyKey ?? PREFIX + newWorkId() } : changed;
   const isInline = writeText(item, item.unreadable ?? encode(item));
-  if (isInline) setUnsaved(key, undefined);
-  else pendingKeys.add(key);
+  const isAtRisk = !isInline && !isBookmark(item);
+  if (isAtRisk) pendingKeys.add(key);
+  else setUnsaved(key, undefined);
   setItem(key, item);
   const isMoved = isLarge && item.bodyKey !== undefined && (await moveBodyToDatabase(item, item.bodyKey));
-  if (!isInline && itemStore.getState().get(key) === item) setUnsaved(key, isMoved ? undefined : item);
+  if (isAtRisk && itemStore.getState().get(key) === item) setUnsaved(key, isMoved ? undefined : item);
   return isInline || isMoved;
 }
 

@@ -1,5 +1,5 @@
 import type { WorkRow } from '../../../common/store/work/collection.ts';
-import type { WorkItem } from '../../../common/store/work/items.ts';
+import { isBookmark, type WorkItem } from '../../../common/store/work/items.ts';
 import { lessonWork } from '../../../lessons/store/drafts.ts';
 import { progressWork } from '../../../lessons/store/storedProgress.ts';
 import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
@@ -12,15 +12,11 @@ const kindLabels = {
   progress: 'Lesson progress',
 };
 
-/** Progress in which nothing was answered or tried only marks the reader's place. */
-const isBookmark = ({ item, tag, isDamaged }: WorkRow): boolean =>
-  item.kind === 'progress' && tag === 'minor' && !isDamaged;
-
 /** The rows of all kinds, newest first. */
 export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
   [scenarioWork, programWork, lessonWork, progressWork]
     .flatMap((collection) => collection.list(items))
-    .filter((row) => !isBookmark(row))
+    .filter(({ item, tag, isDamaged }) => isDamaged || !isBookmark({ ...item, tag }))
     .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
 
 const labelOf = ({ kind, id }: WorkItem): string =>
