@@ -1,7 +1,7 @@
-/** A row of Evidence opens in the Playground with the figure that it claims, or without a finding. */
+/** A row of Evidence opens in the Playground with the figure that it claims, or with a headline that quotes it. */
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
-import { documentOfRow, type EvidenceRow } from '../../src/app/evidence/store/rows.ts';
+import { documentOfRow, type EvidenceRow, metricName } from '../../src/app/evidence/store/rows.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
 import { loadLink } from '../../src/document/links/load.ts';
 import { readsCurves } from '../../src/findings/runs/sentence.ts';
@@ -38,7 +38,17 @@ it.each(sampled(withReadout, ({ id }) => id, 20))(
   },
 );
 
-it('a row whose figure is no metric has no curve that would answer another question', () => {
-  const row = rows.find(({ ours }) => ours?.scenario && !ours.readout)!;
-  expect(readsCurves(catalog, open(row))).toBe(false);
+it('no row whose figure is no metric has a curve or a measured headline, which would answer another question', () => {
+  const others = rows.filter(({ ours }) => ours?.scenario && !ours.readout);
+  expect(others.length).toBeGreaterThan(0);
+  for (const row of others) {
+    const document = documentOfRow(row, row.ours!.scenario!);
+    expect(readsCurves(catalog, document), row.id).toBe(false);
+    expect(document.view.headline?.text, row.id).toContain(metricName(row));
+  }
+});
+
+it('the link of such a row quotes its figure', () => {
+  const { view } = open(rows.find(({ id }) => id === 'RAFT-msgs-n5')!);
+  expect(view.headline?.text).toMatch(/^Evidence has 8 for “AppendEntries \+ replies per committed entry”\./);
 });

@@ -154,12 +154,17 @@ export const formatResult = ({ ours }: EvidenceRow): string =>
 
 /**
  * One of a row's runs, for the Playground. Its headline gives the row's metric as the row has read it. If no metric
- * holds the row's figure, there is no curve, since that would answer another question.
+ * holds the row's figure, a curve or a measured headline would answer another question, so the headline quotes the row.
  */
-export function documentOfRow({ id, ours }: EvidenceRow, scenario: Scenario): PlaygroundDocument {
+export function documentOfRow(row: EvidenceRow, scenario: Scenario): PlaygroundDocument {
+  const { id, ours } = row;
   const opened = { scenario, commands: [], pinned: [] };
   const about = `One of the runs behind the case ${id} in Evidence.`;
-  if (!ours?.readout) return { ...opened, view: { about, scaling: { tile: false } } };
+  if (!ours?.readout) {
+    const figure = typeof ours?.value === 'number' ? formatResult(row) : 'its result';
+    const text = `Evidence has ${figure} for “${metricName(row)}”. This run only illustrates that case.`;
+    return { ...opened, view: { about, headline: { text }, scaling: { tile: false } } };
+  }
   const { metric, seconds } = ours.readout;
   const { agents } = scenario;
   const scaling = { measure: metric, seconds, seeds: 1, against: 'agents', from: agents, to: agents };
