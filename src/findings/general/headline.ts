@@ -35,7 +35,9 @@ export interface GeneralHeadline {
 }
 
 /** The designs that compete at the visitor's size, from the best to the worst. */
-function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
+function rankDesigns({ designs, asked: pair, at, rules }: Facts): Design[] {
+  // If one of the two that are asked about has no result, the other would be left without a comparison.
+  const asked = pair?.some((design) => lackAt(design, at)) ? undefined : pair;
   const sign = rules.better === 'more' ? -1 : 1;
   const scoreOf = (design: Design): number => sign * (meanAt(design, at) ?? sign * Infinity);
   // In a tie, the visitor's design comes first, and the other sizes decide among the rest.
@@ -43,9 +45,7 @@ function rankDesigns({ designs, asked, at, rules }: Facts): Design[] {
     design === designs[0] ? -Infinity : sign * (mean(design.points, (point) => point.mean) ?? 0);
   return (asked ?? designs)
     .filter(({ ignoresLies, unranked }) => !ignoresLies && !unranked)
-    .filter((design) =>
-      asked ? !lackAt(design, at) && design.points.length > 0 : meanAt(design, at) !== undefined,
-    )
+    .filter((design) => (asked ? design.points.length > 0 : meanAt(design, at) !== undefined))
     .toSorted((a, b) => scoreOf(a) - scoreOf(b) || overallOf(a) - overallOf(b));
 }
 

@@ -21,6 +21,8 @@ import { loadJson } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { metricValues, verdictOf } from '../../../src/engine/kernel/outcome.ts';
+import { runToVerdict } from '../../../src/evidence/simulation.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { placeRuns } from '../../../src/findings/curves/scores.ts';
 import { setUpScaling } from '../../../src/findings/points/planning.ts';
@@ -28,6 +30,7 @@ import { withFurtherValues } from '../../../src/findings/points/setup.ts';
 import { scalingStudies } from '../../../src/findings/points/studies.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
+import { readState } from '../../findings/states.ts';
 import { presetSettings } from '../../content/questions/presetSettings.ts';
 import { readCorpus } from './fixtures.ts';
 
@@ -165,6 +168,32 @@ describe('a link', () => {
     const document = open('gossip?agents=8&scale=run', { design: 'gossip', views: ['map'] });
     expect(document).toMatchObject({ label: 'Gossip', pinned: [], view: { main: 'scaling', when: true } });
   });
+});
+
+describe('the finding of a question', () => {
+  it('waits for the seeds that take longer than the run on screen', { timeout: 120_000 }, async () => {
+    const { text } = await readState(open('larger-world'), [1, 2]);
+    expect(text).toMatch(/^“4 × 4 grid” .*“16 × 16 grid”/);
+  });
+
+  it('names the design that never finishes, and compares the others', { timeout: 120_000 }, async () => {
+    const { text } = await readState(open('gossip?agents=128&lost=0.05'), [64, 128]);
+    expect(text).toMatch(
+      /^At 128 nodes, the update does not reach every agent.* for Broadcast\. Gossip .*ACKs/,
+    );
+  });
+});
+
+it.each([50, 1, 2, 3])('solves the job of save with seed %i, in the time that programs get', (seed) => {
+  const { scenario: stored } = questions.find(({ id }) => id === 'save')!;
+  for (const { scenario } of runsOf(open(`save?seed=${seed}`))) {
+    const { population, environment } = stored;
+    const shown = runToVerdict(scenario);
+    const plain = runToVerdict({ ...scenario, population, environment: { ...environment, limit: 1 } });
+    expect(verdictOf(shown).text).toContain('100% of steps correct');
+    expect(shown.now).toBe(plain.now);
+    expect(metricValues(shown)['remedies.0.lost']).toBe(metricValues(plain)['remedies.0.lost']);
+  }
 });
 
 describe('a document that was saved from a question', () => {
