@@ -1,4 +1,7 @@
-/** A class's result files for each built-in lesson with a challenge, from choosing them until all are verified. */
+/**
+ * A class's result files for each built-in lesson with a challenge, from choosing them until all are verified.
+ * MURMURATION_LESSONS chooses among the lessons, by ids with commas between.
+ */
 import { readFileSync } from 'node:fs';
 import '../../../helpers/registerTypeScript.mjs';
 import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
@@ -6,6 +9,7 @@ import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 const { builtInLessons } = await import('../../../../src/teaching/lessons/library/index.ts');
 
 const STUDENTS = 300;
+const chosen = process.env.MURMURATION_LESSONS?.split(',');
 
 /**
  * The lesson's own solution. An unused setting makes every student's differ, so that no two share a run.
@@ -18,8 +22,8 @@ function workOf({ challenge }, student) {
 }
 
 await withBrowser(async (bench) => {
-  const times = [];
   for (const { id, lesson } of builtInLessons) {
+    if (chosen && !chosen.includes(id)) continue;
     if (!lesson.steps.some(({ challenge }) => challenge)) continue;
     const page = await newPage(bench);
     await page.goto(`${bench.address}#lessons/${id}/summary`);
@@ -36,14 +40,8 @@ await withBrowser(async (bench) => {
     const start = performance.now();
     await page.locator('input[type=file]').setInputFiles(files);
     await page.getByText(`Solved: ${STUDENTS}.`).last().waitFor({ timeout: 300_000 });
-    times.push({ id, seconds: (performance.now() - start) / 1000 });
+    const seconds = (performance.now() - start) / 1000;
     await page.close();
+    printRow(`Page: ${STUDENTS} different solutions graded, ${id}`, `${seconds.toFixed(1)} s`, '≤ 50 s');
   }
-  times.sort((a, b) => b.seconds - a.seconds);
-  const [slowest, median] = [times[0], times[times.length >> 1]];
-  printRow(
-    `Page: ${STUDENTS} result files with different solutions, verified`,
-    `median ${median.seconds.toFixed(1)} s, slowest ${slowest.seconds.toFixed(1)} s (${slowest.id})`,
-    '≤ 50 s',
-  );
 });
