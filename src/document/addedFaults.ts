@@ -1,9 +1,17 @@
 /** The faults that a visitor has brought into a run. */
 import { inSentence } from '../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
+import type { Scenario } from '../engine/contract/scenario.ts';
 import { originalOf } from './links/exampleLink.ts';
 import { runsOf } from './designs.ts';
-import { type Catalog, modulesOf, ownerOf, type ScenarioModule, withLiveValues } from './parameters.ts';
+import {
+  type Catalog,
+  modulesOf,
+  ownerOf,
+  type ScenarioModule,
+  withLiveValues,
+  withValue,
+} from './parameters.ts';
 import { findDemo } from './presentation.ts';
 
 export interface AddedFault {
@@ -17,6 +25,15 @@ export interface AddedFault {
 
 const listFaults = (catalog: Catalog, { scenario, commands }: RunSpec): ScenarioModule[] =>
   modulesOf(catalog, withLiveValues(scenario, commands)).filter(({ family }) => family === 'faults');
+
+/**
+ * Makes the fault that was added last start with the run, and recur at fixed intervals. Any later or random start would
+ * miss work that ends early, as a rumour does in a small group.
+ */
+export function startFaultAtOnce(catalog: Catalog, scenario: Scenario): Scenario {
+  const added = listFaults(catalog, { scenario, commands: [] }).at(-1);
+  return added?.description.timing ? withValue(scenario, `${added.path}.law`, 'regular') : scenario;
+}
 
 /** The ids of the faults that came with the demo of the module that the visitor chose. */
 function listDemoFaults(catalog: Catalog, { scenario, view: { subject } }: PlaygroundDocument): string[] {

@@ -44,7 +44,7 @@ test('a sharing learner gets gossip, a fault and a mitigation', async ({ playgro
     agents: 6,
     learner: { id: 'q-learning', shares: 'policy' },
     protocol: { id: 'gossip' },
-    faults: [{ id: 'loss' }],
+    faults: [{ id: 'loss', law: 'regular' }],
     remedies: [{ id: 'repeat' }],
   });
 });
