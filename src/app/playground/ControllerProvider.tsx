@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
-import { findColourPlaces } from '../../document/colourPlaces.ts';
+import { findShownColourPlaces } from '../../document/colourPlaces.ts';
 import { ColourPlacesContext } from '../views/drawing/useRunStyle.ts';
 import { ControllerContext } from './context.ts';
 import type { PlaygroundController } from './store/controller.ts';
@@ -15,7 +15,7 @@ interface ControllerProviderProps {
 export function ControllerProvider({ controller, children }: ControllerProviderProps): ReactNode {
   const places = useStore(
     controller.store,
-    useShallow(({ catalog, document }) => findColourPlaces(catalog, document)),
+    useShallow(({ catalog, document }) => findShownColourPlaces(catalog, document)),
   );
   return (
     <ControllerContext value={controller}>

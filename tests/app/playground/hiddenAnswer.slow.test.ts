@@ -8,6 +8,7 @@ import { embedHost } from '../../../src/app/share/embedHost.ts';
 import { MAX_QR_LENGTH, stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { findShownColourPlaces } from '../../../src/document/colourPlaces.ts';
 import { exampleLink } from '../../../src/document/links/exampleLink.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';
@@ -40,6 +41,14 @@ it('gives every example a link that fits a QR code, and a heading with only its 
     expect(link.length, id).toBeLessThan(MAX_QR_LENGTH);
     expect(headingOf(catalog, loadLink(link).document), id).toEqual({ title: question, description: '' });
   }
+});
+
+it('singles out no design by its colour until the answer is shown', () => {
+  const { document } = loadLink(exampleLink('doctors'));
+  const countColours = (shown: PlaygroundDocument): number =>
+    new Set(findShownColourPlaces(describeCatalog(), shown).slice(0, 2)).size;
+  expect(countColours(withHiddenAnswer(document, true))).toBe(1);
+  expect(countColours(document)).toBe(2);
 });
 
 it('opens at time 0, although the example starts where its result shows', async () => {
