@@ -41,3 +41,26 @@ test('a headline typed in Present is kept in the link, and gives way to a slider
   await field.blur();
   await expect(headline).toHaveText(measured);
 });
+
+test('words that are typed on one tab leave the other its measured headline', async ({
+  playground,
+  page,
+}) => {
+  const headline = page.locator('.playground-result[data-stale=false]');
+  async function type(words: string): Promise<void> {
+    await headline.click();
+    await page.getByRole('textbox', { name: 'Headline' }).fill(words);
+    await page.keyboard.press('Enter');
+    await expect(headline).toContainText(words);
+  }
+  await playground.open('playground?example=more-failures');
+  await type('About the run');
+  await playground.show('Scaling');
+  await expect(page.locator('.scaling-answer[aria-busy=false]')).not.toContainText('author');
+  await type('About the curve');
+  await expect.poll(async () => (await readLink(page.url())).view.headline?.tab).toBe('scaling');
+  await page.reload();
+  await expect(headline).toContainText('About the curve');
+  await playground.show('Run');
+  await expect(page.locator('.playground-finding [data-stale=false]')).not.toContainText('author');
+});

@@ -1,5 +1,5 @@
 import { Pencil } from 'lucide-react';
-import { type MouseEvent, type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type MouseEvent, type ReactNode, use, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { useStore } from 'zustand';
 import { shallow } from 'zustand/shallow';
@@ -9,7 +9,7 @@ import { useCommand } from '../../common/commands.ts';
 import { Lazy, preloadLazy } from '../../common/Lazy.tsx';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useAllows } from '../host.ts';
-import { useSlidePart } from '../slideParts.ts';
+import { SlideReportContext, useSlidePart } from '../slideParts.ts';
 import { useSource } from '../source.ts';
 import { useController } from '../context.ts';
 import { showWords } from './store/shownWords.ts';
@@ -25,6 +25,8 @@ const loadField = async () => (await import('./HeadlineField.tsx')).HeadlineFiel
 
 interface HeadlineProps {
   headline: AnswerHeadline;
+  /** Each tab answers its own question, so words that were typed on one leave the other's headline alone. Default: Run. */
+  tab?: 'scaling';
   className?: string;
   /** Follows the words, such as a link. */
   children?: ReactNode;
@@ -49,14 +51,16 @@ const typeOver = (measured: AnswerHeadline, text: string): AnswerHeadline => ({
 });
 
 /** The answer in words, whatever its source. It is dimmed until that of new settings is known. */
-export function Headline({ headline: measured, className = '', children }: HeadlineProps): ReactNode {
+export function Headline({ headline: measured, tab, className = '', children }: HeadlineProps): ReactNode {
   const controller = useController();
-  const typed = useStore(controller.store, ({ document }) => document.view.headline?.text);
+  const isOnSlide = use(SlideReportContext) !== null;
+  const own = useStore(controller.store, ({ document }) => document.view.headline);
+  const typed = isOnSlide || own?.tab === tab ? own?.text : undefined;
   const headline = useMemo(() => (typed ? typeOver(measured, typed) : measured), [measured, typed]);
   const { wording, remark, basis, method, isStale, progress } = headline;
   const text = plainText(wording);
   // A slide waits for the measured headline too, since its figures come from the same runs.
-  const isOnSlide = useSlidePart('headline', measured.isStale ? measured : headline);
+  useSlidePart('headline', measured.isStale ? measured : headline);
   useEffect(
     () => (isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
     [controller, text, isStale, isOnSlide],
@@ -109,7 +113,9 @@ export function Headline({ headline: measured, className = '', children }: Headl
           <Pencil />
         </button>
       )}
-      {isTyping && <Lazy load={loadField} props={{ measured: plainText(measured.wording), onClose }} />}
+      {isTyping && (
+        <Lazy load={loadField} props={{ measured: plainText(measured.wording), own: typed, tab, onClose }} />
+      )}
     </p>
   );
 }

@@ -7,14 +7,17 @@ const MAX_LETTERS = 200;
 
 interface HeadlineFieldProps {
   measured: string;
+  /** The words that stand in its place. */
+  own?: string;
+  tab?: 'scaling';
   /** `hasFocus` is false if the user has already moved on to another control. */
   onClose(hasFocus: boolean): void;
 }
 
 /** Lies over the headline while the user types. Enter or leaving the field keeps the words, and Escape does not. */
-export function HeadlineField({ measured, onClose }: HeadlineFieldProps): ReactNode {
+export function HeadlineField({ measured, own, tab, onClose }: HeadlineFieldProps): ReactNode {
   const controller = useController();
-  const [first] = useState(controller.state.document.view.headline?.text ?? measured);
+  const [first] = useState(own ?? measured);
   const [typed, setTyped] = useState(first);
   const field = useRef<HTMLTextAreaElement>(null);
   useEffect(() => {
@@ -24,9 +27,11 @@ export function HeadlineField({ measured, onClose }: HeadlineFieldProps): ReactN
 
   function save(hasFocus: boolean): void {
     const text = typed.replace(/\s+/g, ' ').trim();
-    const own = text === '' || text === measured ? undefined : text;
-    if (typed !== first && own !== controller.state.document.view.headline?.text)
-      controller.setView({ headline: own === undefined ? undefined : { text: own } });
+    const words = text === '' || text === measured ? undefined : text;
+    if (typed !== first && words !== own)
+      controller.setView({
+        headline: words === undefined ? undefined : { text: words, ...(tab && { tab }) },
+      });
     onClose(hasFocus);
   }
 

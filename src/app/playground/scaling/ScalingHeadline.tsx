@@ -8,7 +8,7 @@ type ScalingHeadlineProps = Pick<AnswerHeadline, 'wording' | 'remark'> & { isSta
 export function ScalingHeadline({ wording, remark, isStale = false }: ScalingHeadlineProps): ReactNode {
   return (
     <div className="scaling-answer" role="status" aria-busy={isStale}>
-      <Headline headline={{ wording, remark, isStale }} />
+      <Headline headline={{ wording, remark, isStale }} tab="scaling" />
     </div>
   );
 }
