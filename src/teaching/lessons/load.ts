@@ -143,8 +143,8 @@ function loadPlayground(step: WrittenStep, context: Context): PlaygroundDocument
   const { revision, keepsView, report } = context;
   const { document, notices } = withContext('playground', () =>
     typeof step.playground === 'string'
-      ? loadLink(step.playground, { keepsView })
-      : loadJson(step.playground, { revision, keepsView }),
+      ? loadLink(step.playground, { keepsView, isInLesson: true })
+      : loadJson(step.playground, { revision, keepsView, isInLesson: true }),
   );
   const complete = completeScenario(normalizeScenario(document.scenario).scenario);
   requireKnown('views', step.views, viewNames);

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
-import { encodeFile } from '../../../src/document/links/savedFile.ts';
+import { encodeFile, MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
@@ -145,6 +145,42 @@ it('a lesson’s file with a former title opens that picture, and finds the prog
   const { progressKey, lesson } = await dropLesson(encodeLessonFile(old));
   expect(lesson.steps[0].playground?.view.panel).toBe('Choice of game');
   expect(currentProgress(progressKey).step).toBe(1);
+});
+
+describe('a lesson of release 0.6 that omits the defaults of message corruption', () => {
+  const playground = { ...plain, scenario: { ...gossip, faults: [{ id: 'garbled' }] } };
+  const challenge = {
+    seconds: 1,
+    goals: [{ label: 'Agents', kind: 'parameter' as const, id: 'agents', atMost: 5 }],
+  };
+  const steps = [1, 2].map((n) => ({ title: `Step ${n}`, text: 'Look.', playground, challenge }));
+  const file = { ...JSON.parse(encodeLessonFile({ title: 'Noise', steps })), models: 3 };
+  // Releases 0.7 to 0.14 opened the file under an address that has their own revision.
+  const reopened = loadLesson({ ...file, models: 6 }).lesson;
+
+  it('finds the progress of release 0.14', async () => {
+    const key = formerProgressKey(packLesson(reopened));
+    writeInOtherTab(`murmuration.lesson-progress.${key}`, { step: 1, answers: {}, solved: {} });
+    await adoptFormerRecords();
+    expect(currentProgress((await dropLesson(JSON.stringify(file))).progressKey).step).toBe(1);
+  });
+
+  it.each([6, MODEL_REVISION])(
+    'grades a solution of revision %i on the student’s scenario',
+    async (models) => {
+      const work = {
+        models,
+        restarts: 0,
+        steps: [{ isSolved: true, solution: { set: { agents: 4 }, actions: [] } }, {}],
+      };
+      const result = encodeResultFile('Student', identifyLesson(reopened), work);
+      await routeFiles([new File([JSON.stringify(file)], 'lesson.json'), new File([result], 'result.json')]);
+      const { students, problems } = classStore.getState().roster;
+      closeResults();
+      expect(problems).toEqual([]);
+      expect(students[0].marks[0].task?.step.playground?.scenario).toEqual(playground.scenario);
+    },
+  );
 });
 
 describe('homework of release 0.7 on examples that have changed since', () => {

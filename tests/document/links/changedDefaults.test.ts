@@ -33,12 +33,18 @@ describe('a changed default', () => {
     }
   });
 
-  it('keeps its former value in an older lesson', () => {
-    const older = [
+  it('is only reported in a lesson that earlier releases ran with the new value', () => {
+    const link = `v2.${packJson({ scenario, models: 3 })}`;
+    for (const { lesson: opened, notices } of [
       loadLesson({ ...lessonFile, models: 3 }),
       loadPackedLesson(packLesson({ ...lesson, models: 3 })),
-    ];
-    expect(older.map((one) => one.lesson.steps[0].playground?.scenario)).toEqual([restored, restored]);
+      loadLesson({ ...lessonFile, steps: [{ title: 'One', playground: link }] }),
+    ]) {
+      expect(opened.steps[0].playground?.scenario).toEqual(scenario);
+      expect(notices).toEqual([expect.stringContaining('Step 1: Defaults of faults.garbled have changed')]);
+    }
+    const steps = [{ title: 'One', playground: { scenario: restored, pinned: [] } }];
+    expect(loadLesson({ ...lessonFile, models: 3, steps }).notices).toEqual([]);
   });
 
   it('does not replace a value that is set', () => {

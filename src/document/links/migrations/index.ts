@@ -3,25 +3,20 @@
  * something that users store, add a row to a step's table, or a step to the list.
  */
 import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
-import { MODEL_REVISION } from '../savedFile.ts';
-import { withFormerDefaults } from './defaults.ts';
+import { type Origin, withFormerDefaults } from './defaults.ts';
 import { withPresentParameters } from './parameters.ts';
 import { withPresentPictures } from './pictures.ts';
 import { withPresentRange } from './ranges.ts';
 import { withPresentRoles } from './roles.ts';
 
 /** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
-type Step = (run: RunSpec, notices: string[], revision: number) => RunSpec;
+type Step = (run: RunSpec, notices: string[], origin: Origin) => RunSpec;
 
 /** Each step sees the result of those before it. */
 const STEPS: readonly Step[] = [withPresentParameters, withPresentRoles, withFormerDefaults];
 
-/** `revision` is that of the models when the run was stored. */
-export const migrateRun = <Run extends RunSpec>(
-  run: Run,
-  notices: string[] = [],
-  revision = MODEL_REVISION,
-): Run => STEPS.reduce((current, step) => ({ ...current, ...step(current, notices, revision) }), run);
+export const migrateRun = <Run extends RunSpec>(run: Run, notices: string[] = [], origin: Origin = {}): Run =>
+  STEPS.reduce((current, step) => ({ ...current, ...step(current, notices, origin) }), run);
 
 /** Brings up to date how a document is shown. Its runs stay as they are. */
 export const migrateView = (document: PlaygroundDocument): PlaygroundDocument =>
