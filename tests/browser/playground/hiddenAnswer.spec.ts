@@ -1,4 +1,6 @@
 import type { Page } from '@playwright/test';
+import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { findings } from '../axe.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 
@@ -67,4 +69,14 @@ test('a restricted embed keeps its question, on a laptop and on a phone', async 
   await playground.button('Show the answer').click();
   await expect(page.locator('.playground-result[data-stale=false]')).toContainText(/opinion/);
   await expect(page.getByRole('heading', { level: 1 })).toHaveText(QUESTION);
+});
+
+test('a phone keeps back what would help Your system', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.open(encodeLink({ ...yourSystem, view: { ...yourSystem.view, hidesAnswer: true } }));
+  await expect(playground.button('Steps')).toBeVisible();
+  await expect(playground.button('What would help?')).toHaveCount(0);
+  await playground.button('Show the answer').click();
+  await playground.button('What would help?').click();
+  await expect(page.getByRole('heading', { name: 'What would help?' })).toBeAttached();
 });

@@ -11,6 +11,7 @@ import { showError } from '../../common/store/errors.ts';
 import { preloadStudyWorkers } from '../../results/workers.ts';
 import { openStep, openStepStore } from '../../views/environment/store/openStep.ts';
 import { useController } from '../context.ts';
+import { useShows } from '../host.ts';
 import { closeMeasuredField } from './MeasuredField.tsx';
 import { StepTable } from './StepTable.tsx';
 import { isSameProcess } from './store/answerFeed.ts';
@@ -111,9 +112,16 @@ export function ProcessEditor(): ReactNode {
 
 const sheetNames: Record<Sheet, string> = { picture: 'Picture', steps: 'Steps', help: 'What would help?' };
 
+/** The sheets on offer and the one on screen. What would help waits with the curve while the answer is hidden. */
+function useSheets(): { sheets: Sheet[]; shown: Sheet } {
+  const chosen = useStore(sheetStore);
+  const sheets: Sheet[] = useShows('curves') ? ['picture', 'steps', 'help'] : ['picture', 'steps'];
+  return { sheets, shown: sheets.includes(chosen) ? chosen : 'picture' };
+}
+
 /** A phone's controls: Agents, and the buttons that put the steps or the changes in the picture's place. */
 export function ProcessDock(): ReactNode {
-  const shown = useStore(sheetStore);
+  const { sheets, shown } = useSheets();
   useEffect(() => {
     // A tap on a step's name in the picture opens its row.
     const unsubscribe = openStepStore.subscribe(
@@ -130,7 +138,7 @@ export function ProcessDock(): ReactNode {
         <AgentsSlider />
       </div>
       <div className="playground-chips process-chips" role="group" aria-label="Shown above the curve">
-        {(['picture', 'steps', 'help'] as const).map((sheet) => (
+        {sheets.map((sheet) => (
           <button
             key={sheet}
             type="button"
@@ -146,7 +154,7 @@ export function ProcessDock(): ReactNode {
 }
 
 export function ProcessSheet(): ReactNode {
-  const shown = useStore(sheetStore);
+  const { shown } = useSheets();
   if (shown === 'picture') return null;
   return (
     <div key={shown} className="process process-sheet" onFocus={preloadStudyWorkers}>
