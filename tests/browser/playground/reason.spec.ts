@@ -17,7 +17,10 @@ test('the reason for the last tick arrives in place, follows the settings and su
   await boxOf('Star').click();
   await expect(reason).toHaveAttribute('aria-live', 'polite');
   const before = await view.boundingBox();
-  await expect(reason).toHaveText(/Star is behind because its hub .* 47 neighbours/, PATIENCE);
+  await expect(reason).toHaveText(
+    /Star is behind because its agents depend on a hub with 47 neighbours/,
+    PATIENCE,
+  );
   expect(await view.boundingBox()).toEqual(before);
   expect(await findings(page)).toEqual([]);
 

@@ -37,7 +37,7 @@ function tickOnRaft(row: string) {
 /** The results of the design that is behind and of the one ahead, with some settings changed in both. */
 async function rerun(
   setup: ReasonSetup | undefined,
-  values: Record<string, number | string>,
+  values: Record<string, number | string | boolean>,
   metrics: string[] = [],
 ) {
   const { list, contenders } = setup!;
@@ -57,10 +57,13 @@ describe('a reason', () => {
   test('blames the hub for Star on the start page, which the sending limit does not explain', async () => {
     const { text, setup } = await reasonOf('hidden-picture', 'topology', 'ring', 'star');
     expect(text).toBe(
-      'Star is behind because its hub must divide its attention among 47 neighbours, against at most 6 for Grid.',
+      'Star is behind because its agents depend on a hub with 47 neighbours, against at most 6 for Grid.',
     );
     const [star, grid] = await rerun(setup, { 'network.bandwidth': 0 });
     expect(star.mean).toBeLessThan(grid.mean / 2);
+    // The hub gives each neighbour 1/48 with either kind of weights, so its divided attention is not the cause.
+    const [helped] = await rerun(setup, { 'network.bandwidth': 0, 'learner.weights': 'equal' });
+    expect(helped.mean).toBeGreaterThan(80);
   });
 
   test('blames the sending limit for Complete graph, which wins without it', async () => {
@@ -112,7 +115,7 @@ describe('a reason', () => {
     const { scenario } = documentOf('shared-learning');
     const { mostLinks } = scenarioService.measureGraph(scenario);
     expect(text).toBe(
-      `Star is behind because its hub must divide its attention among ${scenario.agents - 1} neighbours, against at most ${mostLinks} for Small world.`,
+      `Star is behind because its agents depend on a hub with ${scenario.agents - 1} neighbours, against at most ${mostLinks} for Small world.`,
     );
   });
 
@@ -202,7 +205,6 @@ describe('a declared weakness', () => {
     ['hot-service', 'architecture', 'monolith', 'microservices', 'With unlimited memory'],
     ['talk', 'protocol', 'flooding', 'broadcast', 'With only one source'],
     ['erasure-coding', 'protocol', 'plumtree', 'spanning-tree', 'Without packet loss'],
-    ['self-healing', 'topology', 'ring', 'barabasi-albert', 'Without crashes'],
     ['small-world-gossip', 'topology', 'star', 'watts-strogatz', 'If agents also pull'],
     ['changing-picture', 'learner.compression', 'qsgd@1', 'none', 'With 127 levels'],
   ])('on %s, the %s %s catches up with %s: %s', async (id, path, loser, leader, label) => {
@@ -244,6 +246,26 @@ describe('a declared weakness', () => {
     const { changes } = reason!.rows[1];
     expect(withChanges(catalog, gossip, changes).protocol).toMatchObject({ periodSeconds: 0.01 });
     expect(withChanges(catalog, flooding, changes)).toBe(flooding);
+  });
+
+  test.each(['ring', 'tree'])('blames crashes for a %s only where nothing heals it', async (row) => {
+    const { text, setup } = await reasonOf('self-healing', 'topology', row);
+    expect(text).toBe('');
+    // The leader breaks up as badly without healing, and a wider search saves both.
+    const [loser, leader] = await rerun(setup, { 'remedies.0.enabled': false });
+    expect(leader.mean).toBeLessThan(loser.mean);
+    expect((await rerun(setup, { 'remedies.0.searchHops': 6 })).map(({ mean }) => mean)).toEqual([100, 100]);
+
+    const unhealed = tick(
+      tweak(documentOf('self-healing'), 'remedies.0.enabled', false),
+      'topology',
+      row,
+      'grid',
+    );
+    const { reason } = await readReason(unhealed, {
+      loser: locateOption(catalog, unhealed, 'topology', row),
+    });
+    expect(reason?.rows[1].label).toBe('Without crashes');
   });
 
   test('is not stated where its test fails', async () => {

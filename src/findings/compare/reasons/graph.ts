@@ -82,8 +82,9 @@ export async function explainByGraph(gap: Gap): Promise<Clause> {
   const rows = await measureRows(gap);
   if (!isConfirmed(gap, rows, handicap)) return undefined;
   const winner = contenders[1].name;
+  // How a hub hurts depends on the algorithm, and these runs do not show it.
   if (handicap === 'hub')
-    return say`its hub must divide its attention among ${formatCount(behind.mostLinks, 'neighbour')}, against at most ${formatNumber(ahead.mostLinks)} for ${winner}`;
+    return say`its agents depend on a hub with ${formatCount(behind.mostLinks, 'neighbour')}, against at most ${formatNumber(ahead.mostLinks)} for ${winner}`;
   // If a graph with much longer paths does as well, something else holds this one back.
   const isMatched = rows.some(
     ({ shape, outcomes }) =>

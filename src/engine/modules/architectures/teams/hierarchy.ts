@@ -48,7 +48,7 @@ export const hierarchy = defineTeam<typeof params>(
       weaknesses: [
         ...ORCHESTRATOR_WEAKNESSES,
         {
-          clause: 'its middle managers do no steps themselves, which costs it workers and time',
+          clause: 'its middle managers relay and review work, and do no steps themselves',
           test: { words: 'Without middle managers', path: 'architecture.levels', value: 1 },
         },
       ],

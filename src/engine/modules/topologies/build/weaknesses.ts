@@ -1,7 +1,10 @@
-/** The weaknesses of a topology in which many agents depend on a hub. */
-import type { Weakness } from '../../../contract/comparing.ts';
+/** What the weaknesses of several topologies share. */
+import type { RowCondition, Weakness } from '../../../contract/comparing.ts';
 
-/** `who` opens each clause: "its agents hear only the hub". */
+/** Healing bridges a single crash. What then breaks a network depends on how far its survivors search. */
+export const WITHOUT_HEALING: RowCondition = { key: 'remedies.heal', is: ['without'] };
+
+/** For a topology in which many agents depend on a hub. `who` opens each clause: "its agents hear only the hub". */
 export const hubWeaknesses = (who: string): Weakness[] => [
   {
     clause: `${who}, and give little weight to a neighbour with so many links`,
