@@ -5,7 +5,7 @@ import { listOf } from '../../content/examples/resultPhrases.ts';
 import { withRowsOf } from '../../document/comparison.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { readOptionId } from '../../document/options.ts';
-import { withLiveValues } from '../../document/parameters.ts';
+import { modulesOf, ownerOf, withLiveValues } from '../../document/parameters.ts';
 import { nameSetting } from '../../document/shortNames.ts';
 import { isSwitchedOn } from '../../document/switches.ts';
 import { subjectOf } from '../curves/reading.ts';
@@ -90,9 +90,14 @@ export function noteLeaders(
 /** "“Drop outliers” is switched on." An example's remedy acts in every row, and can hide a design's weakness. */
 export function noteRemedies({ scaling: { catalog, document } }: RankingSetup): string | undefined {
   const present = withLiveValues(document.scenario, document.commands);
-  const names = (document.display?.obstacles ?? []).flatMap(({ remedy }) =>
-    isSwitchedOn(catalog, present, remedy) ? quote(remedy.label) : [],
-  );
+  const switches = (document.display?.obstacles ?? [])
+    .map(({ remedy }) => remedy)
+    .filter((remedy) => isSwitchedOn(catalog, present, remedy));
+  const modules = modulesOf(catalog, present)
+    .filter(({ family, choice }) => family === 'remedies' && choice.enabled !== false)
+    .filter((module) => !switches.some(({ path }) => ownerOf(path) === module.path))
+    .map(({ description }) => description);
+  const names = [...switches, ...modules].map(({ label }) => quote(label));
   if (names.length === 0) return undefined;
   return `${listOf(names)} ${names.length > 1 ? 'are' : 'is'} switched on.`;
 }

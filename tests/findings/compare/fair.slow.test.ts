@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { offerChoices } from '../../../src/document/choices.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
-import { noteEarlierTuning } from '../../../src/findings/compare/note.ts';
+import { noteEarlierTuning, noteRemedies } from '../../../src/findings/compare/note.ts';
 import { rankFigures } from '../../../src/findings/compare/ranking.ts';
 import { listRows, resolveTick, withEarlierTuning } from '../../../src/findings/compare/setup.ts';
 import { listCells, tabulateRanking } from '../../../src/findings/compare/table.ts';
@@ -262,6 +262,16 @@ it('lets a rival keep its name where its module’s would mislead', async () => 
     'No communication',
     'Star',
   ]);
+});
+
+it('names a remedy that has no switch, unless it is off, and one with a switch only once', async () => {
+  const noteOf = async (document: PlaygroundDocument, path: string) =>
+    noteRemedies(await setUpList(document, path));
+  const healing = open('self-healing');
+  expect(await noteOf(healing, 'topology')).toBe('“Self-healing links” is switched on.');
+  expect(await noteOf(tweak(healing, 'remedies.0.enabled', false), 'topology')).toBeUndefined();
+  const start = tweak(open('hidden-picture'), 'remedies.0.enabled', true);
+  expect(await noteOf(start, 'topology')).toMatch(/^“[^”]+” is switched on/);
 });
 
 describe('a list in which something other than the design would decide', () => {
