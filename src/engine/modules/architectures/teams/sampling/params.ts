@@ -14,7 +14,7 @@ export const params = {
       },
       {
         lists: ['architecture.strategy'],
-        text: 'Is meant for up to 4 agents, since more rarely all agree',
+        text: 'Is meant for up to 4 agents, since a larger group agrees less often',
         when: [{ key: 'architecture.strategy', is: ['cascade'] }],
         unless: [{ key: 'agents', is: [1, 2, 3, 4] }],
         isUnranked: true,
