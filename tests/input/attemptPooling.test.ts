@@ -34,6 +34,18 @@ describe('a column under an unknown name', () => {
     expect(read(text, { group: 'stack' }).models).toEqual(['red', 'blue', 'green']);
   });
 
+  it.each(['host', 'worker_id', 'system_fingerprint', 'termination', 'notes'])(
+    'is not asked about under the name %s',
+    (name) => {
+      expect(read(csv(`task,${name},correct`, partial)).models).toEqual([undefined]);
+    },
+  );
+
+  it('is not asked about if it measures each attempt’s input', () => {
+    const lines = ['q1,812,1', 'q1,907,0', 'q2,907,1', 'q2,655,1', 'q3,701,0', 'q3,733,1'];
+    expect(read(csv('task,context_size,correct', lines)).models).toEqual([undefined]);
+  });
+
   it('is not asked about if it holds the marks of single tests', () => {
     const lines = partial.map((line) => line.replace('red', 'passed').replace(/blue|green/, 'failed'));
     expect(read(csv('task,stack,correct', lines)).models).toEqual([undefined]);

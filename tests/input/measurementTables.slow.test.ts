@@ -271,13 +271,24 @@ describe('groups', () => {
     expect(read('agents,success\n1,0\n1,1\n2,0\n2,1\n4,1\n4,0')).toMatchObject({ y: 'success', group: [] });
   });
 
-  it.each(['model', 'flavour'])(
+  it.each(['model', 'flavour', 'candidate'])(
     'keeps apart the values of %s, even if few were measured at two sizes',
     (name) => {
       const rows = 'a,1,5\nb,1,60\na,2,9\na,2,9.5\nc,4,15\nc,4,16';
       expect(namesOf(`${name},n,rps\n${rows}`)).toEqual(['a', 'b', 'c']);
     },
   );
+
+  it.each([
+    ['experiment', 'e1 e2 e3 e4 e5 e6'],
+    ['config_id', '71 12 93 44 25 66'],
+    ['temperature', '61.5 63.2 64.1 66.9 70.3 69.8'],
+  ])('pools repeats that each have their own %s', (name, cells) => {
+    const rows = ['1,5', '1,6', '2,9', '2,9.5', '4,15', '4,16'].map(
+      (row, i) => `${row},${cells.split(' ')[i]}`,
+    );
+    expect(read(`agents,rps,${name}\n${rows.join('\n')}`).group).toEqual([]);
+  });
 
   it('says so if it pools the runs of several hosts', () => {
     const { group, ambiguities } = read('host,n,rps\na,1,5\nb,1,6\na,2,9\na,2,9.5\nc,4,15\nc,4,16');

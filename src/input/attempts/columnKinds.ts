@@ -62,6 +62,13 @@ export const isErrorName = matchesLeaf(
 /** Terminal-Bench and Harbor give a trial that crashed no mark, and count it as failed. */
 export const isCrashName = matchesLeaf(/^(?:failuremode|exceptioninfo)$/);
 
+const CIRCUMSTANCE_WORD =
+  /^(?:host|hostname|node|machine|worker|fingerprint|annotator|day|weekday|date|note|comment|remark|status|state|result|outcome|stop|finish|termination|exit|reason|message|error|fail|failed|failure|hit)s?$/;
+
+/** Where or when a run was made, how it ended, or a remark on it. These differ between repeats of one system. */
+export const isCircumstanceName = (name: string): boolean =>
+  CIRCUMSTANCE_WORD.test(wordsOf(name).findLast((word) => !/^(?:id|name|code)$/.test(word)) ?? '');
+
 const MEASUREMENT_WORD =
   /^(?:time|timestamp|date|created|started|ended|latency|duration|elapsed|seconds|secs?|ms|tokens?|cost|usage|length|len|chars|steps|turns|calls|count|reason|status|error|score|reward|confidence|logprobs?|feedback|explanation|reasoning|answer|output|response)$/;
 

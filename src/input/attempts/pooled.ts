@@ -15,11 +15,13 @@ import type { Design } from './design.ts';
 import { ABSENT, type ColumnFinder, type Doubt, listUndescribed } from './finder.ts';
 import { combine, variesWithin, isBalanced } from './levels.ts';
 import {
+  isCircumstanceName,
   isCollectionName,
   isInputName,
   isMeasurementName,
   isOutcomeName,
   isReplyName,
+  isSettingName,
   isTaskTextName,
   isVagueKeyName,
 } from './columnKinds.ts';
@@ -69,13 +71,13 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
   const { names, rows } = finder.table;
   const pooled = finder.levels(...task, ...group);
   const hasSameMixInAllTasks = createRegularityTest(finder, design);
+  // On average, each value occurs at least twice, unlike a timestamp or an id per row.
+  const valuesRecur = (column: number): boolean => finder.countDistinct(column) <= rows.length / 2;
   function isSystematic(column: number): boolean {
     const name = names[column];
     if (isOutcomeName(name) || isReplyName(name)) return false;
     if (isMeasurementName(name)) return hasSameMixInAllTasks(column, MIN_REGULAR_TASKS);
-    // On average, each value occurs at least twice, unlike a timestamp or an id per row.
-    const valuesRecur = finder.countDistinct(column) <= rows.length / 2;
-    return isInputName(name) || valuesRecur || hasSameMixInAllTasks(column);
+    return isInputName(name) || valuesRecur(column) || hasSameMixInAllTasks(column);
   }
   const isAlreadyDoubted = (name: string): boolean =>
     finder.doubts.some(
@@ -101,8 +103,12 @@ function doubtDividingColumns(finder: ColumnFinder, design: Design, taken: reado
   const [mark] = taken;
   const tellsMark = (column: number): boolean =>
     mark !== ABSENT && !variesWithin(finder.levels(mark), finder.levels(column));
-  const mayNameSystems = (column: number): boolean =>
-    isInputName(names[column]) || (holdsText(finder, column) && !tellsMark(column));
+  function mayNameSystems(column: number): boolean {
+    const name = names[column];
+    if (isCircumstanceName(name)) return false;
+    if (holdsText(finder, column)) return isInputName(name) || !tellsMark(column);
+    return isSettingName(name) || (isInputName(name) && valuesRecur(column));
+  }
   finder.unclear.push(...settings.filter(mayNameSystems));
   offerToAdd('group', settings);
   offerToAdd('task', ids);

@@ -3,7 +3,7 @@
  * repeats. `x` names the column of sizes, and `y` that of the measured value.
  */
 import { rollups } from 'd3';
-import { isSettingName } from '../attempts/columnKinds.ts';
+import { isCircumstanceName, isSettingName } from '../attempts/columnKinds.ts';
 import { isLabelName, isRemarkName, isSeedName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
 import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
@@ -104,17 +104,17 @@ export function findPooledColumns(table: MeasurementTable, used: readonly string
     const { role } = detailOf(table, name);
     if (role) return role === 'setting' && !isSeedName(name) && countDistinct(...keys, values) > poolCount;
     const mayBeSetting = detailOf(table, name).categories || !(isOutcome(table, name) || isSpreadName(name));
-    const recurs = 2 * countDistinct(values) <= values.length || isSettingName(name);
+    // Values that seldom recur are ids of runs or measurements, unless they are the names of systems.
+    const holdsNames =
+      detailOf(table, name).categories && isSettingName(name) && !/experiment|id$/i.test(name);
+    const recurs = 2 * countDistinct(values) <= values.length || holdsNames;
     return mayBeSetting && recurs && countDistinct(...keys, values) > poolCount;
   });
 }
-
-/** Where or when a run was made, or how it ended, which differs between repeats of one system. */
-const CIRCUMSTANCE = /host|node|machine|day|date|status|state|result|error|fail/i;
 
 /** Whether a column that differs between rows of one size names what was measured, however irregular its values. */
 export function mayNameSystems(table: MeasurementTable, name: string): boolean {
   const { categories, role } = detailOf(table, name);
   if (role) return role === 'setting';
-  return categories ? !isRemarkName(name) && !CIRCUMSTANCE.test(name) : isSettingName(name);
+  return categories ? !isRemarkName(name) && !isCircumstanceName(name) : isSettingName(name);
 }
