@@ -24,6 +24,10 @@ const formatSpan = ({ low, high }: ForecastValue['newTasks']): string =>
 const formatForecast = (forecast: ForecastValue): string =>
   `${formatScore(forecast.value)} (${formatSpan(forecast)})`;
 
+/** What a checker finds depends on how many tasks are impossible, which the pilot leaves open. */
+export const formatRange = ({ low, high }: ForecastValue['newTasks']): string =>
+  `${formatScore(low)} to ${formatScore(high)}`;
+
 /** How one answer is chosen from several attempts: the most frequent, or a correct one if there is any (pass@n). */
 export type Selection = 'vote' | 'pass';
 
@@ -57,21 +61,20 @@ const nameCurve = (kind: Curve, attempts: number): string =>
 function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly CurvePoint[]): string {
   const forecast = report.forecast.flatMap(({ n, [kind]: value }) => (value ? { n, ...value } : []));
   const isRecorded = kind !== 'checked' && recorded.length >= forecast[forecast.length - 1].n;
-  const points = forecast.map(({ n, value, low }) => ({
+  const points = forecast.map(({ n, value, low, high }) => ({
     n,
+    low,
+    high,
     value: isRecorded ? (recorded[n - 1][kind] ?? 0) : value,
     margin: isRecorded ? 0 : value - low,
   }));
   const last = points[points.length - 1];
   const littleGain = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.margin));
   const enough = points.find(({ value }) => value >= last.value - littleGain) ?? last;
-  const resultOf = ({ n, value }: typeof last): string =>
-    formatScore(value) + (kind === 'checked' ? '' : describeCost(report, n));
-  // What a checker finds in the end depends on how many tasks are impossible, which the pilot leaves open.
-  const { low, high } = forecast[forecast.length - 1];
-  const range = `${formatScore(low)} to ${resultOf({ ...last, value: high })}`;
-  const result = isRecorded || kind === 'vote' ? resultOf(last) : range;
-  const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${result}`;
+  const resultOf = (point: typeof last): string =>
+    (isRecorded || kind === 'vote' ? formatScore(point.value) : formatRange(point)) +
+    (kind === 'checked' ? '' : describeCost(report, point.n));
+  const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
   // If the gain goes on to the end, the comparison is with the largest smaller size that was recorded.
   const lastRecorded = points.findLast(({ n }) => n <= recorded.length && n < last.n) ?? points[0];
   const keepsGaining = enough === last;

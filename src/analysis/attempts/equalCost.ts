@@ -4,6 +4,7 @@ import { PERCENT_MARGIN, relateEstimates } from '../statistics/relation.ts';
 import { quote } from '../../input/report.ts';
 import {
   describeCost,
+  formatRange,
   formatScore,
   hasEnoughTasks,
   nameSelection,
@@ -55,10 +56,12 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   const recorded = curve.at(n - 1)?.[kind];
   // The interval is that of one run, and a recorded value is the mean of several.
   const runs = Math.max(1, curve.length / n);
+  // The single forecast of pass@n is too high if tasks are impossible, so its whole interval is compared.
+  const centres = forecast.map(({ value, low, high }) => (kind === 'pass' ? (low + high) / 2 : value));
   return {
     report,
     n,
-    mean: recorded ?? interpolate(forecast.map(({ value }) => value)),
+    mean: recorded ?? interpolate(centres),
     half: interpolate(forecast.map(({ low, high }) => (high - low) / 2)) / Math.sqrt(runs),
     isRecorded: recorded !== undefined,
   };
@@ -89,8 +92,10 @@ function describeLead(best: Entry, next: Entry): string {
   return `${first} and ${quote(next.report.model)} ${relation === 'tied' ? 'tie' : 'are too close to call'}`;
 }
 
-function describeEntry({ report, n, mean, isRecorded }: Entry, kind: Selection): string {
+function describeEntry({ report, n, mean, half, isRecorded }: Entry, kind: Selection): string {
   const verb = isRecorded ? 'solves' : 'is forecast to solve';
   const attempts = n === 1 ? 'one attempt' : nameSelection(kind, n);
-  return `${quote(report.model)} ${verb} ${formatScore(mean)} with ${attempts}${describeCost(report, n)}`;
+  const score =
+    isRecorded || kind === 'vote' ? formatScore(mean) : formatRange({ low: mean - half, high: mean + half });
+  return `${quote(report.model)} ${verb} ${score} with ${attempts}${describeCost(report, n)}`;
 }

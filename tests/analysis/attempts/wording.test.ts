@@ -71,7 +71,7 @@ describe('the gains', () => {
 
   it('name no vote without answers, and count tokens without a cost', () => {
     expect(describeGains(withoutVotes(pilot({ tokens: 100 })))).toBe(
-      `${SINGLE}, for 100 tokens a task. With a perfect checker, the best of 2 solves 75.0% for 200 tokens. More keep helping: the best of 8 is forecast to solve 88.0% to 92.0% for 800 tokens, against a forecast of 76.0% for 200 tokens with 2.`,
+      `${SINGLE}, for 100 tokens a task. With a perfect checker, the best of 2 solves 75.0% for 200 tokens. More keep helping: the best of 8 is forecast to solve 88.0% to 92.0% for 800 tokens, against a forecast of 74.0% to 78.0% for 200 tokens with 2.`,
     );
   });
 
@@ -129,7 +129,7 @@ describe('the asked size', () => {
 
 it('describes a checker without a cost, since it stops early', () => {
   expect(describeChecker(pilot({ checker, cost: 1 }))).toMatch(
-    /rejects 87\.5% of wrong attempts and 10% of correct ones.* a limit of 8 is forecast to solve 78\.0% to 82\.0%, against a forecast of 66\.0% with 2\./,
+    /rejects 87\.5% of wrong attempts and 10% of correct ones.* a limit of 8 is forecast to solve 78\.0% to 82\.0%, against a forecast of 64\.0% to 68\.0% with 2\./,
   );
 });
 
@@ -221,6 +221,14 @@ describe('models on the same budget', () => {
       /budget and with a perfect checker.* 75\.0% with the best of 2/,
     );
     expect(compare(small(), withoutVotes(big(10, 2)))).toMatch(/budget, .* 55\.0% with a vote of 2/);
+  });
+
+  it('are compared by the whole range of a forecast of pass@n', () => {
+    const report = withoutVotes(small());
+    Object.assign(report.forecast[2].pass, { low: 74, high: 92 });
+    expect(compare(report, big(76, 8))).toMatch(
+      /too close to call: "small" is forecast to solve 74\.0% to 92\.0% with the best of 8/,
+    );
   });
 
   it('are not compared beyond the forecast, unless a vote has levelled off', () => {

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { representativeCurve } from '../../../analysis/attempts/describe.ts';
+import type { ForecastValue } from '../../../analysis/attempts/forecast.ts';
 import type { ModelReport } from '../../../analysis/attempts/report.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import type { ChartSeries } from '../../views/charts/draw/types.ts';
@@ -14,6 +15,14 @@ const KINDS = [
   { kind: 'pass', label: 'Pass@n', colour: OCHRE },
 ] as const;
 
+/** A forecast's line and its band. */
+function forecastLine(
+  points: readonly (ForecastValue | null | undefined)[],
+): Pick<ChartSeries, 'y' | 'low' | 'high'> {
+  const list = (key: 'value' | 'low' | 'high'): number[] => points.map((point) => point?.[key] ?? Number.NaN);
+  return { y: list('value'), low: list('low'), high: list('high') };
+}
+
 /** The recorded points and the forecast line for one way of using several attempts. */
 function recordedAndForecast(
   report: ModelReport,
@@ -23,8 +32,6 @@ function recordedAndForecast(
   const recorded = representativeCurve(report);
   // A vote cannot be computed without the answers.
   if (recorded[0][kind] === null) return [];
-  const forecastOf = (key: 'value' | 'low' | 'high'): number[] =>
-    forecast.map((point) => point[kind]?.[key] ?? Number.NaN);
   return [
     {
       label: `${label}, recorded`,
@@ -38,9 +45,7 @@ function recordedAndForecast(
       colour,
       dashed: true,
       x: forecast.map(({ n }) => n),
-      y: forecastOf('value'),
-      low: forecastOf('low'),
-      high: forecastOf('high'),
+      ...forecastLine(forecast.map((point) => point[kind])),
     },
   ];
 }
@@ -55,7 +60,7 @@ export function GainChart({ report }: { report: ModelReport }): ReactNode {
       colour: GREEN,
       dashed: true,
       x: forecast.map(({ n }) => n),
-      y: forecast.map(({ checked }) => checked?.value ?? Number.NaN),
+      ...forecastLine(forecast.map(({ checked }) => checked)),
     });
   return (
     <div className="report-figure">
@@ -82,13 +87,14 @@ export function CostChart({ models }: { models: readonly ModelReport[] }): React
         subtitle="forecast, from 1 attempt upwards"
         x={{ label: 'Cost per task', unit: '$', log: true }}
         y={{ ...SUCCESS_AXIS, domain: [0, 100] }}
+        intervalLabel="90% interval"
         series={priced.map(({ model, cost, forecast, checker }, index) => ({
           label: model,
           // Colours are indices into the palette. The models start at the first that `GainChart` leaves unused.
           colour: (checker === undefined ? GREEN : PURPLE) + index,
           mark: 'line+points',
           x: forecast.map(({ n }) => n * (cost ?? 0)),
-          y: forecast.map((point) => point[kind]?.value ?? Number.NaN),
+          ...forecastLine(forecast.map((point) => point[kind])),
         }))}
       />
     </div>
