@@ -22,6 +22,8 @@ const view = { ...attemptView, seeds: 8 };
 const DEBATE_PRESET = 'mmlu';
 const SUCCESS = 'environment.success';
 const COST = 'environment.cost';
+/** A debate is counted in calls, because the price of a reply is not known. */
+const CALLS = 'environment.calls';
 const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
   unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
@@ -85,19 +87,19 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Debate against voting with equal calls',
     question: 'Is debate better than voting, call for call?',
     description:
-      'Three LLMs debate when they disagree, and four only vote. A reply is priced as one call, though real ones are longer.',
+      'Three LLMs debate when they disagree, and four only vote. A reply counts as one call, though real ones cost more.',
     summary:
       'One round of debate does no better than spending its calls on further voters, and real replies cost more.',
     answer: {
       source: 'point',
-      metrics: [COST],
+      metrics: [CALLS],
       state: unlessUnfinished(
         contrast(
           SUCCESS,
           { ahead: 'Debate is ahead', behind: 'Voting is ahead', tied: 'They tie' },
           ([debated, voted], [debate, voting]) =>
             debate.setting('environment.preset') === DEBATE_PRESET
-              ? `debate solves ${debated} of tasks for ${debate.text(COST)} each, and a vote ${voted} for ${voting.text(COST)}`
+              ? `debate solves ${debated} of tasks with ${debate.text(CALLS)} calls each, and a vote ${voted} with ${voting.text(CALLS)}`
               : `debate solves ${debated} of tasks, and a vote ${voted}. The rule of debate was fitted only to MMLU`,
         ),
       ),
@@ -120,10 +122,10 @@ export const attemptExamples: Example[] = defineExamples([
     pinned: { Vote: { agents: 4, architecture: vote } },
     view: {
       ...view,
-      charts: [...view.charts, 'environment.notChosen'],
-      scaling: { against: 'environment.cost', from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
+      charts: [SUCCESS, CALLS, 'environment.notChosen'],
+      scaling: { against: CALLS, from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
       // No slider for agents: the calls are equal only at these two sizes. Scaling compares the others.
-      controls: ['architecture.persuasion', 'environment.price', 'environment.preset'],
+      controls: ['architecture.persuasion', 'environment.preset'],
     },
   },
 ]);

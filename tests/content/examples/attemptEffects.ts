@@ -40,7 +40,7 @@ export const attemptEffects: Record<string, (read: ReadMetric) => void> = {
   },
   'debate-or-vote'(read) {
     const vote = { pinned: 'Vote' };
-    expect(Math.round(read(COST))).toBe(read(COST, vote));
+    expect(Math.round(read('environment.calls'))).toBe(read('environment.calls', vote));
     expect(Math.abs(read(SUCCESS) - read(SUCCESS, vote))).toBeLessThan(2.5);
     expect(read(SUCCESS, { set: { 'architecture.persuasion': 3 } })).toBeGreaterThan(read(SUCCESS, vote) + 3);
   },

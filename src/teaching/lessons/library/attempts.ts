@@ -89,10 +89,10 @@ export const attempts: BuiltInLesson = {
       },
       {
         title: 'Debate or vote',
-        text: 'When the agents disagree, they read each other’s answers and reply once more. Here a reply costs as much as an attempt, so a debate of three costs about as much as a vote of four. Real replies cost more.',
+        text: 'When the agents disagree, they read each other’s answers and reply once more. A debate of three thus makes about as many calls as a vote of four. Its replies cost more than attempts do.',
         ...fromExample('debate-or-vote', { views, view, controls: ['architecture.persuasion'] }),
         prediction: {
-          prompt: 'At equal cost, how does debate compare with a plain vote?',
+          prompt: 'Call for call, how does debate compare with a plain vote?',
           options: ['Far better', 'About the same', 'Far worse'],
           answer: 1,
           picture: 'compare',
