@@ -60,13 +60,24 @@ it('REINFORCE applies its initial bias once, however many features are active', 
   expect(policyView(world, 0)?.chances).toEqual(Float32Array.of(0.25, 0.25, 0.5));
 });
 
-it('replicator dynamics refuse payoffs that they cannot integrate', () => {
+it.each([1000, 100_000])('replicator dynamics solve a prisoner’s dilemma with payoffs times %i', (scale) => {
   const payoffs = [
-    [1e6, 0],
-    [0, 1],
+    [3 * scale, 0],
+    [5 * scale, scale],
   ];
-  expect(() => train({ id: 'matrix-game', game: 'own', payoffs }, { id: 'replicator' }, 2, 2)).toThrow(
-    'with payoffs that differ by 1000000; expected a product of at most 1000',
+  const game = { id: 'matrix-game', game: 'own', payoffs, column: 'symmetric' };
+  expect(policyView(train(game, { id: 'replicator' }, 2, 20), 0)?.chances).toEqual(Float32Array.of(0, 1));
+});
+
+it('replicator dynamics refuse huge payoffs under which they never come to rest', () => {
+  const payoffs = [
+    [1e6, -1e6],
+    [-1e6, 1e6],
+  ];
+  const columnPayoffs = payoffs.toReversed();
+  const game = { id: 'matrix-game', game: 'own', payoffs, column: 'separate', columnPayoffs };
+  expect(() => train(game, { id: 'replicator', start: [[0.8, 0.2]] }, 2, 2)).toThrow(
+    'with payoffs that differ by 2000000; expected a product of at most 100000',
   );
 });
 

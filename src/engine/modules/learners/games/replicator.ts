@@ -12,6 +12,8 @@ import { showStrategies } from './demos.ts';
 import { initialStrategy } from './mixedStrategies.ts';
 
 const MAX_SUBSTEPS = 1000;
+/** Large payoffs get further substeps. Frequencies that still move after this many in one step would stall the run. */
+const MAX_MOVING_SUBSTEPS = 100_000;
 
 const params = {
   population: choice({
@@ -120,14 +122,22 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
   *beforeStep(memory, context) {
     const { play, host, values, time, frozen } = context;
     if (time === 0) return;
-    const substeps = countSubsteps(context);
+    // A frequency changes at a relative rate of up to the largest gap between two payoffs. A substep much longer than
+    // the inverse of that overshoots 0, which makes an action extinct.
+    const gap = measurePayoffGap(play, host.n);
+    const substeps = Math.max(values.substeps, Math.ceil(values.roundSeconds * gap));
     const step = values.roundSeconds / substeps;
     for (let agent = 0; agent < host.n; agent++) {
       const partner = findOpponent(context, agent);
       // A pair is integrated together, when its lower id comes up. This also skips an agent without an opponent (-1).
       if (partner >= agent && host.alive[agent] && host.alive[partner])
         for (let substep = 0; substep < substeps; substep++) {
-          rungeKuttaStep(memory, play, agent, partner, step, frozen);
+          if (substep === MAX_MOVING_SUBSTEPS)
+            throw new RangeError(
+              `learner.roundSeconds: ${values.roundSeconds} with payoffs that differ by ${gap}; expected a product of at most ${MAX_MOVING_SUBSTEPS}. Divide all payoffs by one number, which only slows the dynamics`,
+            );
+          // Frequencies at rest stay there for the remaining substeps.
+          if (!rungeKuttaStep(memory, play, agent, partner, step, frozen)) break;
           yield;
         }
     }
@@ -149,21 +159,6 @@ export const replicator = defineRlLearner<typeof params, ReplicatorMemory>({
       ? ['This environment has no payoff matrix, so strategy frequencies will not change.']
       : [],
 });
-
-/**
- * A frequency changes at a relative rate of up to the largest gap between two payoffs. A substep much longer than the
- * inverse of that overshoots 0, which makes an action extinct. Throws a RangeError if too many would be needed.
- */
-function countSubsteps({ play, host, values }: Context<ValuesOf<typeof params>>): number {
-  const { roundSeconds, substeps } = values;
-  const gap = measurePayoffGap(play, host.n);
-  const needed = Math.ceil(roundSeconds * gap);
-  if (needed > MAX_SUBSTEPS)
-    throw new RangeError(
-      `learner.roundSeconds: ${roundSeconds} with payoffs that differ by ${gap}; expected a product of at most ${MAX_SUBSTEPS}. Divide all payoffs by one number, which only slows the dynamics`,
-    );
-  return Math.max(substeps, needed);
-}
 
 function measurePayoffGap(play: Play, n: number): number {
   // Any pair has both roles of the game.
@@ -209,7 +204,7 @@ const findOpponent = ({ play, values }: Context<ValuesOf<typeof params>>, agent:
 const eulerStep = (x: Float64Array, rates: readonly number[], step: number): number[] =>
   rates.map((rate, a) => x[a] + step * rate);
 
-/** One fourth-order Runge–Kutta step for an agent and its partner, which may be the agent itself. */
+/** One fourth-order Runge–Kutta step for an agent and its partner, which may be the agent itself. False if neither moved. */
 function rungeKuttaStep(
   memory: ReplicatorMemory,
   play: Play,
@@ -217,7 +212,7 @@ function rungeKuttaStep(
   partner: number,
   step: number,
   frozen: Uint8Array,
-): void {
+): boolean {
   const isSinglePopulation = agent === partner;
   const x = frequenciesOf(memory, agent);
   const y = frequenciesOf(memory, partner);
@@ -231,8 +226,9 @@ function rungeKuttaStep(
   const k2 = slopesAfter(k1, step / 2);
   const k3 = slopesAfter(k2, step / 2);
   const k4 = slopesAfter(k3, step);
-  if (!frozen[agent]) advance(x, [k1.dx, k2.dx, k3.dx, k4.dx], step);
-  if (!frozen[partner] && !isSinglePopulation) advance(y, [k1.dy, k2.dy, k3.dy, k4.dy], step);
+  const xMoved = !frozen[agent] && advance(x, [k1.dx, k2.dx, k3.dx, k4.dx], step);
+  const yMoved = !frozen[partner] && !isSinglePopulation && advance(y, [k1.dy, k2.dy, k3.dy, k4.dy], step);
+  return xMoved || yMoved;
 }
 
 /** The growth rates of two populations x and y. */
@@ -241,8 +237,9 @@ interface Slopes {
   dy: number[];
 }
 
-/** Moves frequencies along the weighted mean of four slopes, and keeps them a probability distribution. */
-function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly number[][], step: number): void {
+/** Moves frequencies along the weighted mean of four slopes, and keeps them a probability distribution. False if none moved. */
+function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly number[][], step: number): boolean {
+  const before = Array.from(frequencies);
   let sum = 0;
   for (let a = 0; a < frequencies.length; a++) {
     const slope = (k1[a] + 2 * k2[a] + 2 * k3[a] + k4[a]) / 6;
@@ -250,6 +247,7 @@ function advance(frequencies: Float64Array, [k1, k2, k3, k4]: readonly number[][
     sum += frequencies[a];
   }
   for (let a = 0; a < frequencies.length; a++) frequencies[a] /= sum;
+  return before.some((frequency, a) => frequency !== frequencies[a]);
 }
 
 /** Null without an opponent or a payoff matrix. */
