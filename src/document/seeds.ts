@@ -21,17 +21,17 @@ export function withEnoughSeeds(
   const original = originalOf(after);
   const shipped = original?.display?.sliderStops && original.view.scaling;
   if (!shipped?.seeds || shipped.seeds >= ENOUGH_SEEDS) return after;
-  function countUsualSeeds({ view: { scaling }, scenario }: PlaygroundDocument): number | undefined {
-    const isAsShipped =
-      scaling?.measure === shipped?.measure &&
-      axisOf(scaling) === axisOf(shipped) &&
-      changesBeyondControls(catalog, original, scenario).length === 0;
-    return isAsShipped ? shipped?.seeds : ENOUGH_SEEDS;
-  }
+  const listDepartures = ({ view: { scaling }, scenario }: PlaygroundDocument): string[] => [
+    ...(scaling?.measure === shipped.measure ? [] : ['measure']),
+    ...(axisOf(scaling) === axisOf(shipped) ? [] : ['axis']),
+    ...changesBeyondControls(catalog, original, scenario).map(({ path }) => path),
+  ];
+  const [earlier, present] = [before, after].map(listDepartures);
+  const [usual, seeds] = [earlier, present].map(({ length }) => (length > 0 ? ENOUGH_SEEDS : shipped.seeds));
   const { scaling } = after.view;
-  const isChosen =
-    scaling?.seeds !== before.view.scaling?.seeds || scaling?.seeds !== countUsualSeeds(before);
-  const seeds = countUsualSeeds(after);
+  // The Try of a test keeps the example's few seeds, which must not then hold for whatever is changed next.
+  const outgrows = scaling?.seeds === shipped.seeds && present.some((one) => !earlier.includes(one));
+  const isChosen = scaling?.seeds !== before.view.scaling?.seeds || (scaling?.seeds !== usual && !outgrows);
   if (isChosen || seeds === scaling?.seeds) return after;
   return { ...after, view: { ...after.view, scaling: { ...scaling, seeds } } };
 }

@@ -200,6 +200,22 @@ describe('the Try of a reason’s test', () => {
     expect(readAll('network.bandwidth')).toEqual([limit, limit, limit]);
   });
 
+  it('keeps the seeds of its table, until something else is changed', async () => {
+    const { controller } = await openExample('changing-picture');
+    const readSeeds = () => controller.state.document.view.scaling?.seeds;
+    await tryTest(controller, [{ path: 'learner.weights', value: 'equal' }]);
+    expect(readSeeds()).toBe(4);
+    await controller.restart({ 'network.loss': 0.2 });
+    expect(readSeeds()).toBe(12);
+  });
+
+  it('keeps them also if it leads back to the example', async () => {
+    const { controller } = await openExample('changing-picture');
+    await controller.restart({ 'network.loss': 0.2 });
+    await tryTest(controller, [{ path: 'network.loss', value: 0 }]);
+    expect(controller.state.document.view.scaling?.seeds).toBe(12);
+  });
+
   it('changes a setting that only a ticked run has', async () => {
     const { controller, settle, readAll } = await openExample('erasure-coding');
     await toggleRow(controller, { path: 'protocol' }, 'anti-entropy');

@@ -34,8 +34,7 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
 
   await playground.button('Try: With equal weights').click();
   const figures = page.locator('.playground-pane .playground-number strong');
-  // Away from the example's settings, the page takes 12 seeds where the table had 4.
-  await expect(figures.nth(1)).toHaveText('50%', PATIENCE);
+  await expect(figures.nth(1)).toHaveText('51%', PATIENCE);
   await expect(figures.nth(2)).toHaveText('62%');
   await playground.click('Undo');
   await expect(figures.nth(1)).toHaveText('36%', PATIENCE);

@@ -33,7 +33,10 @@ export function tabulateReason({ loser, leader, rows }: Reason): CauseTable | un
   };
 }
 
-/** Starts again with a test's changes in every design that has such settings, as one undo step. Kept runs stay. */
+/**
+ * Starts again with a test's changes in every design that has such settings, as one undo step. Kept runs stay, and so
+ * does the number of seeds, so that the page shows the figures of the test's row.
+ */
 export function tryTest(controller: PlaygroundController, changes: readonly Change[]): Promise<void> {
   const { catalog } = controller.state;
   /** A linked run has already followed the current one in what they share. */
@@ -44,10 +47,19 @@ export function tryTest(controller: PlaygroundController, changes: readonly Chan
     const values = Object.fromEntries(own.map(({ path, value }) => [path, value]));
     return { ...document, pinned: withOwnValues(catalog, document, index + 1, values) };
   }
+  function adapt(revised: PlaygroundDocument): PlaygroundDocument {
+    const { scaling } = controller.state.document.view;
+    const changed = [...revised.pinned.keys()].reduce(changeOwnSettings, revised);
+    if (revised.view.scaling?.seeds === scaling?.seeds) return changed;
+    return {
+      ...changed,
+      view: { ...changed.view, scaling: { ...changed.view.scaling, seeds: scaling?.seeds } },
+    };
+  }
   return controller.edit((edit) =>
     edit.restart(withChanges(catalog, acceptedSettings(controller.state), changes), {
       play: !prefersReducedMotion(),
-      adapt: (revised) => [...revised.pinned.keys()].reduce(changeOwnSettings, revised),
+      adapt,
     }),
   );
 }
