@@ -8,7 +8,7 @@ import type { ScalingSetup } from '../../../findings/points/setup.ts';
 import { Phrase } from '../headline/Phrase.tsx';
 import { useSlidePart } from '../slideParts.ts';
 
-const NO_CAUSE = 'These runs point to no single cause.';
+const NO_CAUSE = 'No cause was found in these runs.';
 
 export interface WhyProps {
   scaling: ScalingSetup;
