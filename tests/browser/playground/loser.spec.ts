@@ -61,3 +61,11 @@ test('the curve and a key select a design too, and the link keeps it', async ({ 
   await playground.button('All designs').click();
   await expect(headlineOf(page)).toContainText('the largest gap');
 });
+
+test('on a phone, the headline’s pencil leaves the picture’s button free', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(page.locator('.playground-intro .target-picture')).toBeVisible();
+  const pencil = await headlineOf(page).locator('> .icon-button').boundingBox();
+  const draw = await playground.button('Draw the hidden picture').boundingBox();
+  expect(pencil!.x + pencil!.width).toBeLessThanOrEqual(draw!.x);
+});
