@@ -15,6 +15,7 @@ export const MAX_NAME_LENGTH = 24;
 /** The names of runs that no single setting tells apart. */
 export const CURRENT = 'Current';
 export const KEPT = 'Kept';
+export const EDITED = 'Edited design';
 export const EARLIER = 'Earlier settings';
 
 /** "Small world" for "Small world (Watts–Strogatz)". */

@@ -2,12 +2,13 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { flip, readSwitch } from '../../../src/app/playground/controls/store/switching.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
-import { selectRun, setLinked } from '../../../src/app/playground/store/pinning.ts';
+import { selectRun, setLinked, setRunParameter } from '../../../src/app/playground/store/pinning.ts';
 import { readControl } from '../../../src/app/playground/store/state.ts';
 import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
 import { runsOf } from '../../../src/document/designs.ts';
 import { settingsOf } from '../../../src/document/givenLabels.ts';
+import { runLabels } from '../../../src/document/lineup.ts';
 import { locateSelected } from '../../../src/document/selectedRun.ts';
 import { stubWorkers } from './inThreadWorkers.ts';
 import { catalog, findExample } from './tweaks.ts';
@@ -55,4 +56,22 @@ it('a switch shows and sets what that run has for itself', async () => {
   expect(readAll(liars.path)).toEqual([true, true]);
   await flip(controller, liars, false);
   expect(readAll(liars.path)).toEqual([true, false]);
+});
+
+it.each([
+  ['erasure-coding', 'remedies.0.spares', 2],
+  ['specialists', 'population.own', 0.9],
+  ['majority-vote', 'architecture.correlation', 0.5],
+  ['larger-tasks', 'environment.chainSteps', 8],
+])('on %s, a rival loses its name when a slider changes what the name says', async (id, path, value) => {
+  const { controller } = await openExample(id);
+  const readLabels = () => runLabels(catalog, controller.state.document);
+  const drag = () => setRunParameter(controller, readControl(controller.state, path)!, value);
+  const [first, rival] = readLabels();
+  await drag();
+  expect(readLabels()).toEqual([first, rival]);
+  selectRun(controller, 1);
+  await drag();
+  expect(readLabels()[0]).toBe(first);
+  expect([first, rival, 'Kept']).not.toContain(readLabels()[1]);
 });
