@@ -281,6 +281,7 @@ describe('a list in which something other than the design would decide', () => {
     ['hot-service', 'architecture.allocation'],
     ['sequential-task', 'architecture.checks'],
     ['retry-storm', 'architecture.routing'],
+    ['save', 'architecture.dispatch'],
   ])('is not offered: %s, %s', (id, path) => {
     const paths = offerChoices(catalog, findExample(id).document).map((choice) => choice.path);
     expect(paths).not.toEqual([]);

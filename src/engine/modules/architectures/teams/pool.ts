@@ -42,6 +42,18 @@ const params = {
   ...teamParams,
   dispatch: choice<'free' | 'able' | 'learned' | 'lines'>({
     label: 'Dispatch policy',
+    compareNotes: [
+      {
+        lists: ['architecture.dispatch'],
+        text: 'There is one step at a time and the agents are alike, so it does not matter which of them takes it',
+        when: [
+          { key: 'environment.arrivals', is: ['one'] },
+          { key: 'environment.steps', is: [1] },
+          { key: 'population', is: ['alike'] },
+        ],
+        isUnranked: true,
+      },
+    ],
     isDesign: true,
     words: 'routing, scheduling',
     help: 'How an agent is chosen for a task.',
