@@ -196,6 +196,14 @@ it.each([50, 1, 2, 3])('solves the job of save with seed %i, in the time that pr
   }
 });
 
+it('keeps the worker and the job of save in a link that changes them', () => {
+  const { scenario: stored } = questions.find(({ id }) => id === 'save')!;
+  for (const { scenario } of runsOf(open('save?population.skill=0.3'))) {
+    expect(scenario.population?.skill).toBe(0.3);
+    expect(scenario.environment).toEqual({ ...stored.environment, limit: 1 });
+  }
+});
+
 describe('a document that was saved from a question', () => {
   const opened = open('storm?agents=2&scale=run');
   const saved = {
