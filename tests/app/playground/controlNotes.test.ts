@@ -77,6 +77,12 @@ describe('a warning', () => {
       places: ['network.loss', 'network', COLUMN_END],
     });
   });
+
+  it('calls that parameter what its control is called', () => {
+    const display = { labels: { 'network.loss': 'Lost letters' } };
+    const { text } = placeWarning(catalog, blank, { text: 'network.loss: too high.' }, display);
+    expect(text).toBe('Lost letters: too high.');
+  });
 });
 
 describe('a warning that needs no attention', () => {

@@ -46,6 +46,11 @@ export function useWarnings(): PlacedWarning[] {
   return [...active, ...cautions]
     .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)
     .map((warning) =>
-      placeWarning(catalog, scenario, { ...warning, text: withAgentNames(warning.text, names) }),
+      placeWarning(
+        catalog,
+        scenario,
+        { ...warning, text: withAgentNames(warning.text, names) },
+        document.display,
+      ),
     );
 }

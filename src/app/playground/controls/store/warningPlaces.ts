@@ -1,3 +1,4 @@
+import type { DisplaySettings } from '../../../../content/schema/display.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import type { Warning } from '../../../../engine/kernel/warnings.ts';
 import {
@@ -7,6 +8,7 @@ import {
   ownerOf,
   parametersOf,
 } from '../../../../document/parameters.ts';
+import { withGivenName } from '../../../../document/settingNames.ts';
 
 /** The place under all controls. */
 export const COLUMN_END = 'end';
@@ -49,10 +51,15 @@ export function nameFaultWarnings(
 }
 
 /** A warning belongs to the parameter whose path begins it, or else to one that it names, or else to its module. */
-export function placeWarning(catalog: Catalog, scenario: Scenario, { text, owner }: Warning): PlacedWarning {
+export function placeWarning(
+  catalog: Catalog,
+  scenario: Scenario,
+  { text, owner }: Warning,
+  display?: DisplaySettings,
+): PlacedWarning {
   const subject = findParameter(catalog, scenario, /^[\w.]+(?=: )/.exec(text)?.[0] ?? '');
   if (subject) {
-    const { path, param } = subject;
+    const { path, param } = withGivenName(display, subject);
     return { text: text.replace(path, param.label), places: [path, ownerOf(path), COLUMN_END] };
   }
   const module = modulesOf(catalog, scenario).find(({ path }) => path === owner);
