@@ -44,11 +44,13 @@ it('no row whose figure is no metric has a curve or a measured headline, which w
   for (const row of others) {
     const document = documentOfRow(row, row.ours!.scenario!);
     expect(readsCurves(catalog, document), row.id).toBe(false);
-    expect(document.view.headline?.text, row.id).toContain(metricName(row));
+    expect(document.view.headline?.quote, row.id).toContain(metricName(row));
   }
 });
 
 it('the link of such a row quotes its figure', () => {
   const { view } = open(rows.find(({ id }) => id === 'RAFT-msgs-n5')!);
-  expect(view.headline?.text).toMatch(/^Evidence has 8 for “AppendEntries \+ replies per committed entry”\./);
+  expect(view.headline?.quote).toMatch(
+    /^Evidence has 8 for “AppendEntries \+ replies per committed entry”\./,
+  );
 });

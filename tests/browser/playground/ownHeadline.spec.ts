@@ -1,3 +1,5 @@
+import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { findings } from '../axe.ts';
 import { readLink } from '../readLink.ts';
 import { expect, test } from './fixture.ts';
@@ -42,10 +44,7 @@ test('a headline typed in Present is kept in the link, and gives way to a slider
   await expect(headline).toHaveText(measured);
 });
 
-test('words that are typed on one tab leave the other its measured headline', async ({
-  playground,
-  page,
-}) => {
+test('each tab keeps the words that were typed on it', async ({ playground, page }) => {
   const headline = page.locator('.playground-result[data-stale=false]');
   async function type(words: string): Promise<void> {
     await headline.click();
@@ -58,9 +57,20 @@ test('words that are typed on one tab leave the other its measured headline', as
   await playground.show('Scaling');
   await expect(page.locator('.scaling-answer[aria-busy=false]')).not.toContainText('author');
   await type('About the curve');
-  await expect.poll(async () => (await readLink(page.url())).view.headline?.tab).toBe('scaling');
+  await expect.poll(async () => (await readLink(page.url())).view.headline?.scaling).toBe('About the curve');
   await page.reload();
   await expect(headline).toContainText('About the curve');
   await playground.show('Run');
-  await expect(page.locator('.playground-finding [data-stale=false]')).not.toContainText('author');
+  await expect(headline).toContainText('About the run');
+  await headline.click();
+  await page.getByRole('textbox', { name: 'Headline' }).fill('');
+  await page.keyboard.press('Enter');
+  await expect(headline).not.toContainText('author');
+  await playground.show('Scaling');
+  await expect(headline).toContainText('About the curve');
+});
+
+test('a quoted result is not called the author’s words', async ({ playground, page }) => {
+  await playground.open(encodeLink({ ...yourSystem, view: { headline: { quote: 'Evidence has 8.' } } }));
+  await expect(page.locator('.playground-result')).toHaveText('Evidence has 8. (quoted, not measured here)');
 });

@@ -162,8 +162,8 @@ export function documentOfRow(row: EvidenceRow, scenario: Scenario): PlaygroundD
   const about = `One of the runs behind the case ${id} in Evidence.`;
   if (!ours?.readout) {
     const figure = typeof ours?.value === 'number' ? formatResult(row) : 'its result';
-    const text = `Evidence has ${figure} for “${metricName(row)}”. This run only illustrates that case.`;
-    return { ...opened, view: { about, headline: { text }, scaling: { tile: false } } };
+    const quote = `Evidence has ${figure} for “${metricName(row)}”. This run only illustrates that case.`;
+    return { ...opened, view: { about, headline: { quote }, scaling: { tile: false } } };
   }
   const { metric, seconds } = ours.readout;
   const { agents } = scenario;

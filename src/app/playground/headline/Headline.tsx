@@ -42,10 +42,10 @@ function useReportNamedRuns({ wording, isStale }: AnswerHeadline): void {
   }, [store, wording, isSettled]);
 }
 
-/** The user's words in place of the measured ones, which stay in the tooltip. */
-const typeOver = (measured: AnswerHeadline, text: string): AnswerHeadline => ({
+/** Other words in place of the measured ones, which stay in the tooltip. */
+const replaceWords = (measured: AnswerHeadline, text: string, remark: string): AnswerHeadline => ({
   wording: [{ text }],
-  remark: '(author’s words)',
+  remark,
   method: `Measured: ${plainText(measured.wording)}`,
   isStale: false,
 });
@@ -55,8 +55,14 @@ export function Headline({ headline: measured, tab, className = '', children }: 
   const controller = useController();
   const isOnSlide = use(SlideReportContext) !== null;
   const own = useStore(controller.store, ({ document }) => document.view.headline);
-  const typed = isOnSlide || own?.tab === tab ? own?.text : undefined;
-  const headline = useMemo(() => (typed ? typeOver(measured, typed) : measured), [measured, typed]);
+  const isScaling = useStore(controller.store, ({ document }) => document.view.main === 'scaling');
+  // A slide has one headline, and prefers the words of the tab from which it is made.
+  const typed = isOnSlide ? (isScaling && own?.scaling) || own?.text || own?.scaling : own?.[tab ?? 'text'];
+  const quote = tab ? undefined : own?.quote;
+  const headline = useMemo(() => {
+    if (typed) return replaceWords(measured, typed, '(author’s words)');
+    return quote ? replaceWords(measured, quote, '(quoted, not measured here)') : measured;
+  }, [measured, typed, quote]);
   const { wording, remark, basis, method, isStale, progress } = headline;
   const text = plainText(wording);
   // A slide waits for the measured headline too, since its figures come from the same runs.
@@ -100,7 +106,7 @@ export function Headline({ headline: measured, tab, className = '', children }: 
     >
       <Phrase phrase={wording} />
       {remark && <span className="muted"> {remark}</span>}
-      {!typed && children}
+      {headline === measured && children}
       {canType && (
         <button
           ref={pencil}
@@ -114,7 +120,10 @@ export function Headline({ headline: measured, tab, className = '', children }: 
         </button>
       )}
       {isTyping && (
-        <Lazy load={loadField} props={{ measured: plainText(measured.wording), own: typed, tab, onClose }} />
+        <Lazy
+          load={loadField}
+          props={{ measured: quote ?? plainText(measured.wording), own: typed, tab, onClose }}
+        />
       )}
     </p>
   );

@@ -28,10 +28,11 @@ export function HeadlineField({ measured, own, tab, onClose }: HeadlineFieldProp
   function save(hasFocus: boolean): void {
     const text = typed.replace(/\s+/g, ' ').trim();
     const words = text === '' || text === measured ? undefined : text;
-    if (typed !== first && words !== own)
-      controller.setView({
-        headline: words === undefined ? undefined : { text: words, ...(tab && { tab }) },
-      });
+    if (typed !== first && words !== own) {
+      const all = { ...controller.state.document.view.headline, [tab ?? 'text']: words };
+      const kept = Object.entries(all).filter(([, one]) => one);
+      controller.setView({ headline: kept.length > 0 ? Object.fromEntries(kept) : undefined });
+    }
     onClose(hasFocus);
   }
 

@@ -19,7 +19,7 @@ function offerUndo(playground: Playground, { document, opened, chosen, work }: P
   const options = { isRevision: true, time: playground.clock.time, origin: { opened, chosen, work } };
   showNotice({
     id: NOTICE_ID,
-    text: 'The typed headline was about other settings, so it is gone.',
+    text: 'The headline was about other settings, so it is gone.',
     action: {
       label: 'Undo',
       run: () =>
