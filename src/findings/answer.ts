@@ -1,6 +1,6 @@
 /**
- * What a page answers, as plain data: a headline and the curve that it is read from. A scenario, a question and Your
- * system each find their own, and the page shows all of them in the same way.
+ * What a page answers, as plain data: a headline and the curve that it is read from. A scenario and Your system
+ * each find their own, and the page shows both in the same way.
  */
 import type { Wording } from '../content/examples/finding.ts';
 import type { RunColour } from '../document/runColour.ts';

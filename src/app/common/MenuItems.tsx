@@ -22,20 +22,18 @@ interface MenuItemProps extends RowText {
   detail?: string;
   /** For a choice or a switch. */
   checked?: boolean;
-  disabled?: boolean;
   onSelect(): void;
 }
 
 /** An action, which closes the menu. */
-export function MenuItem({ detail, checked, disabled, onSelect, ...text }: MenuItemProps): ReactNode {
-  useCommand(disabled ? null : { ...text, run: onSelect });
+export function MenuItem({ detail, checked, onSelect, ...text }: MenuItemProps): ReactNode {
+  useCommand({ ...text, run: onSelect });
   return (
     <button
       type="button"
       className="menu-item menu-row"
       title={text.help}
       aria-pressed={checked}
-      disabled={disabled}
       onClick={() => onSelect()}
     >
       {text.label}

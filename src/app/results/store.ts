@@ -112,7 +112,7 @@ export class ResultStore {
     if (!this.shipped.has(file)) this.shipped.set(file, indexPoints(file));
   }
 
-  /** Stores a study's results that were loaded from another file, such as those that ship with a question. */
+  /** Stores a study's results that were loaded from another file, such as those that ship with the advisor. */
   provide(study: Study, samples: readonly Sample[]): void {
     for (const { key, place } of splitStudy(study)) {
       const ofPart = place ? samples.filter(({ at }) => at === place.at).map(roundSample) : samples;

@@ -1,4 +1,4 @@
-/** What the general headline is made from. A scenario and a question each fill these facts. */
+/** What the general headline is made from. */
 import type { Subject } from '../../analysis/studies/scaling/findings.ts';
 import type { MetricLabel } from '../../analysis/studies/sweep/sweep.ts';
 import type { Line } from '../finding.ts';

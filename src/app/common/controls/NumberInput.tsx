@@ -7,7 +7,6 @@ interface NumberInputProps {
   name: string;
   id?: string;
   className?: string;
-  placeholder?: string;
   value: number | undefined;
   /** An empty field gives undefined. Throw to reject the number. */
   onChange(value: number | undefined): void;

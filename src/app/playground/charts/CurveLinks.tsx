@@ -16,14 +16,8 @@ export function useShowsMap(): boolean {
 /** The button goes with its figure, so the one in the next figure takes the focus. */
 let isFocusDue = false;
 
-interface WhenButtonProps {
-  showsMap: boolean;
-  /** Default: swaps them in the document's view. */
-  onSwap?: () => void;
-}
-
 /** Swaps the curve for the map, and back. */
-export function WhenButton({ showsMap, onSwap }: WhenButtonProps): ReactNode {
+export function WhenButton({ showsMap }: { showsMap: boolean }): ReactNode {
   const controller = useController();
   const button = useRef<HTMLButtonElement>(null);
   useEffect(() => {
@@ -32,8 +26,7 @@ export function WhenButton({ showsMap, onSwap }: WhenButtonProps): ReactNode {
   });
   function swap(): void {
     isFocusDue = true;
-    if (onSwap) onSwap();
-    else controller.setView({ when: !showsMap });
+    controller.setView({ when: !showsMap });
   }
   const help = 'Map where each design wins';
   useCommand(

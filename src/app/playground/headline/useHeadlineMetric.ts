@@ -7,7 +7,7 @@ import { CurveFirstContext, useController, usePlayground } from '../context.ts';
 import { noFeed } from './useSnapshot.ts';
 import { useHost } from '../host.ts';
 
-/** The live metric of a general headline's measure. Cards, questions, lessons and tables of steps choose their own. */
+/** The live metric of a general headline's measure. Cards, lessons and tables of steps choose their own. */
 export function useHeadlineMetric(): string | undefined {
   const controller = useController();
   const catalog = usePlayground('catalog');

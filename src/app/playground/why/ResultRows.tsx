@@ -10,8 +10,6 @@ export interface ResultRow {
   detail?: string;
   /** "reference" is what the others are compared with, and "line" has a line of its own on the curve. */
   tone?: 'reference' | 'worse' | 'better' | 'line';
-  /** The row is the present setting. */
-  isPresent?: boolean;
 }
 
 interface ResultRowsProps {
@@ -42,7 +40,6 @@ function TableRow({ row }: { row: ResultRow }): ReactNode {
   return (
     <div role="row">
       <Cells {...row} isInTable />
-      {row.isPresent && row.bar && <em role="cell">now</em>}
       {row.detail && (
         <small className="result-detail" role="cell">
           {' '}
@@ -59,7 +56,7 @@ export function ResultRows({ rows, isStale, onTry }: ResultRowsProps): ReactNode
     <div className="result-rows" role={onTry ? 'list' : 'table'} data-dimmed={isStale}>
       {rows.map((row, index) => (
         // The rows are places, so that the one that was pressed keeps the focus.
-        <div key={index} role={onTry ? 'listitem' : 'none'} data-tone={row.tone} data-present={row.isPresent}>
+        <div key={index} role={onTry ? 'listitem' : 'none'} data-tone={row.tone}>
           {onTry ? (
             <button type="button" aria-disabled={isStale} onClick={() => isStale || onTry(index)}>
               <Cells {...row} />

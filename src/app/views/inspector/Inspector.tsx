@@ -11,9 +11,8 @@ export interface InspectorRow {
 
 export interface InspectorAction {
   label: string;
-  /** Tooltip; for a disabled action, the reason. */
+  /** Tooltip. */
   help?: string;
-  disabled?: boolean;
   run(): void;
 }
 
@@ -108,16 +107,9 @@ export function Inspector(props: InspectorProps): ReactNode {
       {lead}
       {(actions.length > 0 || more) && (
         <div className="inspector-actions" data-folded={fold && !fold.isUnfolded ? fold.when : undefined}>
-          {actions.map(({ label, help, disabled, run }, index) => (
+          {actions.map(({ label, help, run }, index) => (
             // Keyed by position, so that the focus stays when "Crash" turns into "Recover".
-            <button
-              key={index}
-              type="button"
-              className="button"
-              title={help}
-              disabled={disabled}
-              onClick={() => run()}
-            >
+            <button key={index} type="button" className="button" title={help} onClick={() => run()}>
               {label}
             </button>
           ))}
