@@ -10,11 +10,11 @@ import { undoChanges } from '../../src/document/changes.ts';
 import { findCauses } from '../../src/findings/why/causes.ts';
 import { findUndoing } from '../../src/findings/why/remedies.ts';
 import { setUpTrials } from '../../src/findings/why/scenarioTrials.ts';
-import { countFinished, meanOfTrial } from '../../src/findings/why/trials.ts';
+import { countFinished } from '../../src/findings/why/trials.ts';
 import { headlineOf, runnerFor } from '../../src/node/generate/headlines.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 import { addFault, flip } from './walks.ts';
-import { lineOf, openTrials } from './why/open.ts';
+import { lineOf, meanOfTrial, openTrials } from './why/open.ts';
 
 const OTHER_SEED = 5001;
 

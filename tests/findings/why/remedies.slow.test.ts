@@ -10,14 +10,10 @@ import { listCandidates } from '../../../src/findings/why/candidates.ts';
 import { wordPrice } from '../../../src/findings/why/price.ts';
 import { findRemedies } from '../../../src/findings/why/remedies.ts';
 import { setUpTrials } from '../../../src/findings/why/scenarioTrials.ts';
-import {
-  meanOfTrial,
-  type Trial,
-  type TrialRunner,
-  type TrialSetup,
-} from '../../../src/findings/why/trials.ts';
+import type { Trial, TrialRunner, TrialSetup } from '../../../src/findings/why/trials.ts';
 import { catalog } from '../../../src/node/generate/demos.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
+import { meanOfTrial } from './open.ts';
 
 type Settings = Record<string, Value>;
 
