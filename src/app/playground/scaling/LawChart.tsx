@@ -69,7 +69,6 @@ interface LawChartProps
   notes?: Readonly<Record<string, string>>;
   stack?: Stack;
   caption: string;
-  actions?: ReactNode;
   /** `n` is absent if the curve's label was clicked. */
   onSelect?(curve: number, n?: number): void;
 }
@@ -142,7 +141,7 @@ function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): st
  * of its law: a formula or a fit. `subject` describes the measure, and `show` chooses values, speed-up and so on.
  */
 export function LawChart(props: LawChartProps): ReactNode {
-  const { curves, x, subject, unit, axes, show, markers, selected, caption, actions, onSelect } = props;
+  const { curves, x, subject, unit, axes, show, markers, selected, caption, onSelect } = props;
   const {
     landmarks = [],
     notes = {},
@@ -217,7 +216,6 @@ export function LawChart(props: LawChartProps): ReactNode {
           ? { labels: 'ends' }
           : { labels: 'direct', labelWidth: LABEL_WIDTH, ...props.stack })}
         caption={caption}
-        actions={actions}
         selected={ringed.find(({ index }) => index >= 0)}
         onSelect={onSelect && (({ series, x: n }) => isCurve(series) && onSelect(series, n))}
         onSelectLabel={onSelect && ((series) => isCurve(series) && onSelect(series))}
