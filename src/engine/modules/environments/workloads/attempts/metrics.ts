@@ -57,7 +57,7 @@ export const metrics: readonly Metric<Totals>[] = [
     id: 'cost',
     label: 'Cost per task',
     unit: '¢',
-    help: 'Mean price of a task’s attempts, checks and debate replies. Reviews and messages are free.',
+    help: 'Mean price of a task’s attempts and checks. A debate’s reply counts as one attempt, which is a lower bound. Reviews and messages are free.',
     better: 'less',
     primary: true,
     count,
