@@ -35,6 +35,8 @@ export class VirtualWorker extends EventTarget {
   /** The methods that the page has called, in order. */
   readonly calls: (string | undefined)[] = [];
   isTerminated = false;
+  /** The worker fails instead of running its next task, and so leaves a call unanswered. */
+  failsAtWork = false;
   private readonly loop: EventLoop;
   private readonly timing: WorkerTiming;
   private readonly scope = new EventTarget();
@@ -53,10 +55,6 @@ export class VirtualWorker extends EventTarget {
     const postMessage = (data: unknown): void =>
       this.transmit('answer', this.busyUntil, data, (event) => this.dispatchEvent(event));
     expose(loadedServices[role](), Object.assign(this.scope, { postMessage }));
-  }
-
-  get isBusy(): boolean {
-    return this.inbox.length > 0;
   }
 
   postMessage(data: { path?: string[]; argumentList?: { value: unknown }[] }): void {
@@ -109,7 +107,9 @@ export class VirtualWorker extends EventTarget {
     const run = (): void => {
       VirtualWorker.running = this;
       this.busyUntil = this.loop.now;
-      if (!this.isTerminated) this.inbox[0]();
+      if (this.isTerminated) return;
+      if (this.failsAtWork) this.loop.schedule(this.loop.now, () => this.isTerminated || this.fail());
+      else this.inbox[0]();
     };
     this.loop.schedule(this.busyUntil, run, () => {
       VirtualWorker.running = undefined;

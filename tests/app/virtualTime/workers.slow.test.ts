@@ -26,10 +26,9 @@ it.each([
   page.attempt(page.controller.setParameter('agents', 6));
   // The compared run must be up to date, or it would be opened again anyway.
   if (role === 'session') await expectPlayback(visit);
-  const findWorker = () =>
-    browser.workers.find((worker) => worker.role === role && (worker.isBusy || role === 'session'));
-  await expectEventually(visit, 'the worker is at work', () => findWorker() !== undefined);
-  findWorker()?.fail();
+  const worker = browser.workers.find((one) => one.role === role)!;
+  worker.failsAtWork = true;
+  await expectEventually(visit, 'the worker fails at work', () => worker.isTerminated);
   if (role === 'session') await visit.act('reset');
   await expectPlayback(visit);
   await expectResultsOfFreshPage(visit);
