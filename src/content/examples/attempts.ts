@@ -125,7 +125,7 @@ export const attemptExamples: Example[] = defineExamples([
       charts: [SUCCESS, CALLS, 'environment.notChosen'],
       scaling: { against: CALLS, from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
       // No slider for agents: the calls are equal only at these two sizes. Scaling compares the others.
-      controls: ['architecture.persuasion', 'environment.preset'],
+      controls: ['architecture.persuasion', 'environment.correlationScale', 'environment.preset'],
     },
   },
 ]);
