@@ -29,9 +29,16 @@ export function withEnoughSeeds(
   const [earlier, present] = [before, after].map(listDepartures);
   const [usual, seeds] = [earlier, present].map(({ length }) => (length > 0 ? ENOUGH_SEEDS : shipped.seeds));
   const { scaling } = after.view;
-  // The Try of a test keeps the example's few seeds, which must not then hold for whatever is changed next.
+  // A Try in Why? keeps the example's few seeds, which must not then hold for whatever is changed next.
   const outgrows = scaling?.seeds === shipped.seeds && present.some((one) => !earlier.includes(one));
   const isChosen = scaling?.seeds !== before.view.scaling?.seeds || (scaling?.seeds !== usual && !outgrows);
   if (isChosen || seeds === scaling?.seeds) return after;
   return { ...after, view: { ...after.view, scaling: { ...scaling, seeds } } };
+}
+
+/** Takes back what `withEnoughSeeds` did, for an edit whose result was promised on the seeds of `before`. */
+export function withSeedsOf(before: PlaygroundDocument, after: PlaygroundDocument): PlaygroundDocument {
+  const seeds = before.view.scaling?.seeds;
+  if (after.view.scaling?.seeds === seeds) return after;
+  return { ...after, view: { ...after.view, scaling: { ...after.view.scaling, seeds } } };
 }

@@ -185,6 +185,22 @@ describe('a click on a name', () => {
   });
 });
 
+it('keeps the seeds on which a remedy’s figure was promised, until something else is changed', async () => {
+  const { controller } = await openExample('changing-picture');
+  const readSeeds = () => controller.state.document.view.scaling?.seeds;
+  const { document } = controller.state;
+  const { scenario } = tweak(document, 'network.loss', 0.2);
+  await tryRemedy(
+    controller,
+    partial<TrialSetup>({ present: document.scenario }),
+    partial<Remedy>({ scenario }),
+  );
+  expect(settingsOf(catalog, controller.state.document)('network.loss')).toBe(0.2);
+  expect(readSeeds()).toBe(4);
+  await controller.restart({ 'learner.weights': 'equal' });
+  expect(readSeeds()).toBe(12);
+});
+
 describe('the Try of a reason’s test', () => {
   it('reaches every design but no kept run, keeps the selection, and is one undo step', async () => {
     const { controller, settle, readAll } = await openExample('gossip');

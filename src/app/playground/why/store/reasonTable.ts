@@ -3,6 +3,7 @@ import type { Wording } from '../../../../content/examples/finding.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { withOwnValues } from '../../../../document/ownEdits.ts';
 import { withLiveValues } from '../../../../document/parameters.ts';
+import { withSeedsOf } from '../../../../document/seeds.ts';
 import { canChange, type Change, withChanges } from '../../../../findings/compare/reasons/gap.ts';
 import type { Reason } from '../../../../findings/compare/reasons/reason.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
@@ -47,15 +48,8 @@ export function tryTest(controller: PlaygroundController, changes: readonly Chan
     const values = Object.fromEntries(own.map(({ path, value }) => [path, value]));
     return { ...document, pinned: withOwnValues(catalog, document, index + 1, values) };
   }
-  function adapt(revised: PlaygroundDocument): PlaygroundDocument {
-    const { scaling } = controller.state.document.view;
-    const changed = [...revised.pinned.keys()].reduce(changeOwnSettings, revised);
-    if (revised.view.scaling?.seeds === scaling?.seeds) return changed;
-    return {
-      ...changed,
-      view: { ...changed.view, scaling: { ...changed.view.scaling, seeds: scaling?.seeds } },
-    };
-  }
+  const adapt = (revised: PlaygroundDocument): PlaygroundDocument =>
+    withSeedsOf(controller.state.document, [...revised.pinned.keys()].reduce(changeOwnSettings, revised));
   return controller.edit((edit) =>
     edit.restart(withChanges(catalog, acceptedSettings(controller.state), changes), {
       play: !prefersReducedMotion(),
