@@ -64,6 +64,7 @@ function wordLargestGap(
   { at, rules, topic, selected }: Facts,
   ranked: readonly Design[],
   [better, worse]: readonly Design[],
+  previous: Wording = [],
 ): Wording | undefined {
   if (selected || ranked.length < 3) return undefined;
   const ends = [ranked[0], ranked[ranked.length - 1]];
@@ -71,7 +72,9 @@ function wordLargestGap(
   if (!leads(ends[0], better) && !leads(worse, ends[1])) return undefined;
   const format = topic.formatRoughly ?? topic.format;
   const [best, worst] = ends.map((one) => say`${nameDesign(one)} (${format(meanAt(one, at) ?? NaN)})`);
-  return say`${wordPlace(topic, at)}, the largest gap is between ${best} and ${worst}.`;
+  const place = wordPlace(topic, at);
+  const isNamed = plainText(previous).toLowerCase().includes(place.toLowerCase());
+  return say`${isNamed ? 'There' : place}, the largest gap is between ${best} and ${worst}.`;
 }
 
 const withoutSizes = (design: Design, sizes: readonly number[]): Design => ({
@@ -155,7 +158,9 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   // The sentence on added faults is long, and with a contest it already fills the headline.
   const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
   const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];
-  const largestGap = wordLargestGap(facts, ranked, compared);
+  // A crossing names two places, so "there" could mean either.
+  const previous = contest?.kind === 'crossing' ? undefined : before.at(-1);
+  const largestGap = wordLargestGap(facts, ranked, compared, previous);
   // To be shorter, a headline drops a whole sentence, whose content the chart shows anyway.
   const whole = join([...before, largestGap ?? growth, ...after]);
   const fits = before.length + after.length < MAX_SENTENCES && plainText(whole).length <= MAX_CHARACTERS;

@@ -307,6 +307,13 @@ describe('a selected design', () => {
   });
 });
 
+it('does not name the size again for the largest gap', () => {
+  const lines = [lineOf('Grid', [8]), lineOf('Ring', [4]), lineOf('Star', [2])];
+  expect(headlineOf(throughput, lines, { at: 1 })).toBe(
+    'Grid beats Ring at 1 agent, by 2×. There, the largest gap is between Grid (8) and Star (2).',
+  );
+});
+
 it('keeps the largest gap of three designs where only one gap has room', () => {
   const lines = [lineOf('Grid', [8, 8]), lineOf('Ring', [4, 4]), lineOf('Star', [2, 2])];
   const caveat = `${'A long caveat '.repeat(12)}ends.`;
