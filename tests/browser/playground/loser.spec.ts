@@ -62,6 +62,26 @@ test('the curve and a key select a design too, and the link keeps it', async ({ 
   await expect(headlineOf(page)).toContainText('the largest gap');
 });
 
+test('only a design’s own controls stand under its name', async ({ page }) => {
+  const own = page.locator('.edited-run');
+  await nameOf(page, 'Small world').click();
+  await expect(own).toContainText('Only for Small world');
+  await expect(own.getByRole('slider')).not.toHaveCount(0);
+  await nameOf(page, 'Star').click();
+  await expect(nameOf(page, 'Star')).toHaveAttribute('aria-pressed', 'true');
+  await expect(own).toHaveCount(0);
+});
+
+test('a saved file keeps the selected design', async ({ playground, page }) => {
+  await nameOf(page, 'Star').click();
+  const saved = await playground.download('Save');
+  await nameOf(page, 'Star').click();
+  await expect(headlineOf(page)).toContainText('the largest gap');
+  await playground.dropFile('star.json', saved);
+  await expect(headlineOf(page)).toContainText('Small world beats Star');
+  await expect(nameOf(page, 'Star')).toHaveAttribute('aria-pressed', 'true');
+});
+
 test('on a phone, the headline’s pencil leaves the picture’s button free', async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await expect(page.locator('.playground-intro .target-picture')).toBeVisible();

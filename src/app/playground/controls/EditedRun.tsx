@@ -1,4 +1,4 @@
-/** The controls' heading while a linked run is selected, and that run's own settings. */
+/** The settings that the selected run has for itself. */
 import type { ReactNode } from 'react';
 import { identify } from '../../../document/identity.ts';
 import { owns } from '../../../document/ownSettings.ts';
@@ -32,13 +32,15 @@ function listOwnParameters(state: PlaygroundState, run: number, main: readonly s
     .slice(0, MAX_OWN_CONTROLS);
 }
 
-/** Without the paths of the `main` controls, it is only the heading. */
+/** Without the paths of the `main` controls, it is only the heading of All parameters. */
 export function EditedRun({ run, main }: { run: number; main?: readonly string[] }): ReactNode {
   const controller = useController();
   const state = useStateWithoutDrag();
   const label = useRunLabels()[run];
   const runStyle = useRunStyle();
   const parameters = main ? listOwnParameters(state, run, main) : [];
+  // A heading without controls would seem to cover the shared ones below it.
+  if (main && parameters.length === 0) return null;
   return (
     <div
       className="playground-panel edited-run"
@@ -48,12 +50,13 @@ export function EditedRun({ run, main }: { run: number; main?: readonly string[]
     >
       <p>
         <span>
-          Editing <strong>{label}</strong>
+          {main ? 'Only for' : 'Editing'} <strong>{label}</strong>
         </span>
         <button type="button" className="link" onClick={() => selectRun(controller, 0)}>
           Stop editing
         </button>
       </p>
+      {!main && <p className="muted">Shared settings still change all designs.</p>}
       {parameters.map((parameter) => (
         <ParameterField key={parameter.path} {...parameter} />
       ))}
