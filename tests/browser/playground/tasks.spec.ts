@@ -251,10 +251,10 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   await page.getByRole('combobox', { name: /Fourth picture/ }).selectOption('Hybrid');
   await expect(panes).toHaveText(headings.toSpliced(3, 1));
   expect(new Set(await panes.locator('strong').allInnerTexts()).size).toBeGreaterThan(2);
-  await playground.click('Hybrid');
+  await playground.button('Menu of Hybrid').click();
   await playground.click('Edit Hybrid');
   await expect(page.getByRole('group', { name: 'Editing Hybrid' })).toBeVisible();
-  await expect(panes.last().getByRole('img', { name: 'being edited' })).toBeVisible();
+  await expect(panes.last().getByRole('button', { name: 'Hybrid', pressed: true })).toBeVisible();
 });
 
 test('the curves of an epidemic are marked at the peaks that its panes state', { tag: '@all' }, async ({
