@@ -253,8 +253,9 @@ test('9. five architectures run side by side under their names', { tag: '@all' }
   expect(new Set(await panes.locator('strong').allInnerTexts()).size).toBeGreaterThan(2);
   await playground.button('Menu of Hybrid').click();
   await playground.click('Edit Hybrid');
-  await expect(page.getByRole('group', { name: 'Editing Hybrid' })).toBeVisible();
   await expect(panes.last().getByRole('button', { name: 'Hybrid', pressed: true })).toBeVisible();
+  await playground.click('All parameters');
+  await expect(page.getByRole('group', { name: 'Editing Hybrid' })).toBeVisible();
 });
 
 test('the curves of an epidemic are marked at the peaks that its panes state', { tag: '@all' }, async ({
