@@ -34,12 +34,16 @@ describe('a column under an unknown name', () => {
     expect(read(text, { group: 'stack' }).models).toEqual(['red', 'blue', 'green']);
   });
 
-  it.each(['host', 'worker_id', 'system_fingerprint', 'termination', 'notes'])(
+  it.each(['host', 'worker_id', 'system_fingerprint', 'termination', 'notes', 'message', 'exit_message'])(
     'is not asked about under the name %s',
     (name) => {
       expect(read(csv(`task,${name},correct`, partial)).models).toEqual([undefined]);
     },
   );
+
+  it('is asked about if it holds system messages', () => {
+    expect(() => read(csv('task,system_message,correct', partial))).toThrow(/system_message/);
+  });
 
   it('is not asked about if it measures each attempt’s input', () => {
     const lines = ['q1,812,1', 'q1,907,0', 'q2,907,1', 'q2,655,1', 'q3,701,0', 'q3,733,1'];

@@ -66,8 +66,12 @@ const CIRCUMSTANCE_WORD =
   /^(?:host|hostname|node|machine|worker|fingerprint|annotator|day|weekday|date|note|comment|remark|status|state|result|outcome|stop|finish|termination|exit|reason|message|error|fail|failed|failure|hit)s?$/;
 
 /** Where or when a run was made, how it ended, or a remark on it. These differ between repeats of one system. */
-export const isCircumstanceName = (name: string): boolean =>
-  CIRCUMSTANCE_WORD.test(wordsOf(name).findLast((word) => !/^(?:id|name|code)$/.test(word)) ?? '');
+export function isCircumstanceName(name: string): boolean {
+  const words = wordsOf(name);
+  // The word before "message" tells an error's message from a system message, which is a prompt.
+  const subject = words.findLast((word) => !/^(?:id|name|code|message)$/.test(word)) ?? words.at(-1);
+  return CIRCUMSTANCE_WORD.test(subject ?? '');
+}
 
 const MEASUREMENT_WORD =
   /^(?:time|timestamp|date|created|started|ended|latency|duration|elapsed|seconds|secs?|ms|tokens?|cost|usage|length|len|chars|steps|turns|calls|count|reason|status|error|score|reward|confidence|logprobs?|feedback|explanation|reasoning|answer|output|response)$/;
