@@ -1,6 +1,12 @@
 import { type ReactNode, useMemo, useState } from 'react';
-import { type Lesson, toStudentCopy } from '../../teaching/lessons/lesson.ts';
-import { encodeLessonFile, lessonLink, PACKED_PREFIX, toStudentId } from '../../teaching/lessons/links.ts';
+import type { Lesson } from '../../teaching/lessons/lesson.ts';
+import {
+  encodeLessonFile,
+  lessonLink,
+  PACKED_PREFIX,
+  toSharedCopy,
+  toStudentId,
+} from '../../teaching/lessons/links.ts';
 import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';
 import { Dialog } from '../common/Dialog.tsx';
@@ -27,7 +33,7 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
   const [startsAtStep, setStartsAtStep] = useState(false);
   const [isForTeacher, setForTeacher] = useState(false);
   const shared = useMemo(
-    () => (isForTeacher ? { id, lesson } : { id: toStudentId(id, lesson), lesson: toStudentCopy(lesson) }),
+    () => (isForTeacher ? { id, lesson } : { id: toStudentId(id, lesson), lesson: toSharedCopy(id, lesson) }),
     [id, lesson, isForTeacher],
   );
   const isBuiltIn = !id.startsWith(PACKED_PREFIX);

@@ -1,5 +1,6 @@
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { formatQuantity } from '../../engine/contract/format.ts';
-import { packJson } from '../../document/links/packedJson.ts';
+import { packJson, unpackJson } from '../../document/links/packedJson.ts';
 import { MODEL_REVISION } from '../../document/links/savedFile.ts';
 import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
 import type { WrittenStep } from './schema.ts';
@@ -31,6 +32,23 @@ export function packLesson(lesson: WrittenLesson): string {
   );
 }
 
+/** Reverses `packLesson` without validating or migrating, so the lesson must have been opened before. */
+export const unpackLesson = (id: string): WrittenLesson =>
+  unpackJson(id.slice(PACKED_PREFIX.length)) as WrittenLesson;
+
+/**
+ * The copy for students of the lesson that `id` opened. It has the views as they are stored, with any former titles
+ * and ranges, because progress of release 0.14 is found by a hash of the link.
+ */
+export function toSharedCopy(id: string, lesson: Lesson): Lesson {
+  const stored = id.startsWith(PACKED_PREFIX) ? unpackLesson(id).steps : [];
+  const steps = lesson.steps.map((step, index) => {
+    const { view } = (stored.at(index)?.playground ?? {}) as Partial<PlaygroundDocument>;
+    return step.playground && view ? { ...step, playground: { ...step.playground, view } } : step;
+  });
+  return toStudentCopy({ ...lesson, steps });
+}
+
 export const isStudentId = (id: string): boolean => id.startsWith(STUDENT_PREFIX);
 
 /** The id of the lesson that a student's id is a copy of. Any other id is returned as it is. */
@@ -41,7 +59,7 @@ export const builtInStudentId = (id: string): string => STUDENT_PREFIX + origina
 /** The id of a lesson's copy for students. That of a built-in lesson stays short enough for a QR code. */
 export function toStudentId(id: string, lesson: Lesson): string {
   if (lesson.teacherNotes === false) return id;
-  return id.startsWith(PACKED_PREFIX) ? packLesson(toStudentCopy(lesson)) : builtInStudentId(id);
+  return id.startsWith(PACKED_PREFIX) ? packLesson(toSharedCopy(id, lesson)) : builtInStudentId(id);
 }
 
 /** The URL fragment of a lesson. Steps count from 1; without a page, the link resumes where the reader left off. */

@@ -6,7 +6,9 @@ import { encodeLink } from '../../../src/document/links/link.ts';
 import { encodeFile, MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
-import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
+import { encodeLessonFile, packLesson, toStudentId } from '../../../src/teaching/lessons/links.ts';
+import { releasedLessons } from '../../../src/teaching/lessons/released.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
 import { questions } from '../../../src/content/questions/index.ts';
@@ -42,7 +44,8 @@ const { currentProgress } = await import('../../../src/app/lessons/store/storedP
 const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
 const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
 const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
-const { workOf } = await import('../../../src/app/lessons/store/work.ts');
+const { readDraft } = await import('../../../src/app/lessons/store/drafts.ts');
+const { shownAnswer, workOf } = await import('../../../src/app/lessons/store/work.ts');
 const { classStore, closeResults } = await import('../../../src/app/lessons/results/store/classResults.ts');
 
 const plain: PlaygroundDocument = { scenario: gossip, commands: [], pinned: [], view: {} };
@@ -145,6 +148,70 @@ it('a lesson’s file with a former title opens that picture, and finds the prog
   const { progressKey, lesson } = await dropLesson(encodeLessonFile(old));
   expect(lesson.steps[0].playground?.view.panel).toBe('Choice of game');
   expect(currentProgress(progressKey).step).toBe(1);
+});
+
+describe('a lesson of release 0.14 that is shared again', () => {
+  const prediction = { prompt: 'Which?', options: ['One', 'Two'], answer: 1, explanation: 'Two.' };
+  const playground = { ...plain, view: { panel: 'Game tree' } };
+  const steps = [1, 2].map((n) => ({ title: `Step ${n}`, text: 'Look.', prediction, playground }));
+
+  async function storeProgress(lesson: Lesson): Promise<void> {
+    const key = formerProgressKey(packLesson(toStudentCopy(lesson)));
+    writeInOtherTab(`murmuration.lesson-progress.${key}`, { step: 1, answers: { 0: 1 }, solved: {} });
+    await adoptFormerRecords();
+  }
+
+  async function expectProgress(studentId: string): Promise<void> {
+    const { progressKey, lesson } = await openLesson(studentId);
+    expect(currentProgress(progressKey).step).toBe(1);
+    expect(shownAnswer(lesson, currentProgress(progressKey), 0)).toBe(1);
+  }
+
+  it('keeps a student’s progress when its draft has gained ids', async () => {
+    const old = { title: 'Drafted', steps };
+    await storeProgress(old);
+    const { lesson } = readDraft('draft', old);
+    await expectProgress(toStudentId(packLesson(lesson), lesson));
+  });
+
+  it('keeps a student’s progress when its picture has been renamed', async () => {
+    const text = encodeLessonFile({ title: 'Renamed', steps });
+    await storeProgress(loadLesson(JSON.parse(text), { keepsView: true }).lesson);
+    const { id, lesson } = await dropLesson(text);
+    await expectProgress(toStudentId(id, lesson));
+  });
+});
+
+it('the lesson on attempts keeps the answers to its question on debate, which was reworded', async () => {
+  const { lesson } = await openLesson('attempts');
+  const at = lesson.steps.findIndex(({ title }) => title === 'Debate or vote');
+  const former =
+    releasedLessons.findLast(({ steps }) => steps.at(at)?.prediction?.prompt.startsWith('At equal cost')) ??
+    expect.unreachable();
+  const steps = former.steps.map(({ prediction }) => ({ answer: prediction?.answer }));
+  const work = { restarts: 0, steps };
+  writeInOtherTab('murmuration.lesson-progress.attempts', {
+    step: at,
+    answers: { [at]: 1 },
+    solved: {},
+    work,
+  });
+  await adoptFormerRecords();
+  const progress = currentProgress('attempts');
+  expect(shownAnswer(lesson, progress, at)).toBe(1);
+
+  await routeFiles([
+    new File([encodeResultFile('Before', identifyLesson(former), work)], 'before.json'),
+    new File([encodeResultFile('After', identifyLesson(lesson), workOf(lesson, progress))], 'after.json'),
+  ]);
+  const { students, problems } = classStore.getState().roster;
+  closeResults();
+  expect(problems).toEqual([]);
+  const correct = lesson.steps.map(({ prediction }) => prediction && true);
+  expect(students.map(({ marks }) => marks.map(({ prediction }) => prediction?.isCorrect))).toEqual([
+    correct,
+    correct,
+  ]);
 });
 
 describe('a lesson of release 0.6 that omits the defaults of message corruption', () => {

@@ -67,9 +67,10 @@ export function hashTask(step: Step): string {
 export const withFrozenIds = (lesson: Lesson): Lesson => ({
   ...lesson,
   id: lessonIdOf(identifyLesson(lesson)),
-  steps: lesson.steps.map(({ prediction, ...step }, index) => ({
+  // The fields keep their order, on which the key of progress from release 0.14 depends.
+  steps: lesson.steps.map((step, index) => ({
     ...step,
     id: stepIdOf(step, index),
-    ...(prediction && { prediction: { ...prediction, id: questionIdOf(prediction) } }),
+    ...(step.prediction && { prediction: { ...step.prediction, id: questionIdOf(step.prediction) } }),
   })),
 });

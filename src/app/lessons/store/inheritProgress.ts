@@ -1,6 +1,6 @@
 import { greatest, sort } from 'd3';
 import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
-import { packLesson } from '../../../teaching/lessons/links.ts';
+import { packLesson, unpackLesson } from '../../../teaching/lessons/links.ts';
 import { formerProgressKey } from './progress.ts';
 import {
   currentLearner,
@@ -10,6 +10,17 @@ import {
   updateProgress,
 } from './storedProgress.ts';
 import { countWork, workOf } from './work.ts';
+
+/** The link that release 0.14 made of a draft, which has gained ids since. */
+function withoutIds(id: string): string {
+  const lesson = unpackLesson(id);
+  const steps = lesson.steps.map((step) => ({
+    ...step,
+    id: undefined,
+    ...(step.prediction && { prediction: { ...step.prediction, id: undefined } }),
+  }));
+  return packLesson({ ...lesson, id: undefined, steps });
+}
 
 /**
  * Up to release 0.14, a shared lesson's progress was stored under a hash of its link. The file, the student's copy and
@@ -21,7 +32,7 @@ export function inheritProgress(opened: OpenedLesson, versions: readonly Lesson[
   if ([...stored.values()].every((progress) => progress.opened)) return;
   const copies = [lesson, ...versions].flatMap((version) => [version, toStudentCopy(version)]);
   const versionByKey = new Map(copies.map((version) => [formerProgressKey(packLesson(version)), version]));
-  versionByKey.set(formerProgressKey(id), lesson);
+  for (const link of [id, withoutIds(id)]) versionByKey.set(formerProgressKey(link), lesson);
   const found = [...versionByKey].filter(([key]) => stored.has(key) && !stored.get(key)?.opened);
   if (found.length === 0) return;
 
