@@ -38,7 +38,9 @@ test('a baseline plays in a pane of its own colour, and Try leaves the old run i
   expect([second?.x, second?.width]).toEqual([first?.x, first?.width]);
   expect(second?.height).toBeCloseTo(first?.height ?? 0, 0);
   const name = 'Retry budget of 10%';
-  const colour = await panes.getByRole('button', { name }).evaluate((one) => getComputedStyle(one).color);
+  const colour = await panes
+    .getByRole('button', { name, exact: true })
+    .evaluate((one) => getComputedStyle(one).color);
   await expect(playground.chart('Availability').getByText(name, { exact: true })).toHaveCSS('fill', colour);
   await expect(panes.getByRole('list', { name: 'Legend' })).toHaveCount(0);
   await expect(page.locator('.playground-legend').getByRole('listitem').first()).toBeVisible();
