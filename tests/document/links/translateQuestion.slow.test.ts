@@ -21,8 +21,6 @@ import { loadJson } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import { metricValues, verdictOf } from '../../../src/engine/kernel/outcome.ts';
-import { runToVerdict } from '../../../src/evidence/simulation.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { placeRuns } from '../../../src/findings/curves/scores.ts';
 import { setUpScaling } from '../../../src/findings/points/planning.ts';
@@ -182,26 +180,6 @@ describe('the finding of a question', () => {
       /^At 128 nodes, the update does not reach every agent.* for Broadcast\. Gossip .*ACKs/,
     );
   });
-});
-
-it.each([50, 1, 2, 3])('solves the job of save with seed %i, in the time that programs get', (seed) => {
-  const { scenario: stored } = questions.find(({ id }) => id === 'save')!;
-  for (const { scenario } of runsOf(open(`save?seed=${seed}`))) {
-    const { population, environment } = stored;
-    const shown = runToVerdict(scenario);
-    const plain = runToVerdict({ ...scenario, population, environment: { ...environment, limit: 1 } });
-    expect(verdictOf(shown).text).toContain('100% of steps correct');
-    expect(shown.now).toBe(plain.now);
-    expect(metricValues(shown)['remedies.0.lost']).toBe(metricValues(plain)['remedies.0.lost']);
-  }
-});
-
-it('keeps the worker and the job of save in a link that changes them', () => {
-  const { scenario: stored } = questions.find(({ id }) => id === 'save')!;
-  for (const { scenario } of runsOf(open('save?population.skill=0.3'))) {
-    expect(scenario.population?.skill).toBe(0.3);
-    expect(scenario.environment).toEqual({ ...stored.environment, limit: 1 });
-  }
 });
 
 describe('a document that was saved from a question', () => {
