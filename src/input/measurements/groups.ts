@@ -2,8 +2,8 @@
  * Finds the columns of a table of measurements that separate systems or settings, whose rows must not be pooled as
  * repeats. `x` names the column of sizes, and `y` that of the measured value.
  */
-import { rollups } from 'd3';
-import { isCircumstanceName, isSettingName } from '../attempts/columnKinds.ts';
+import { groups, mean, pairs, rollups, sum } from 'd3';
+import { isCircumstanceName, isRepeatName, isSettingName } from '../attempts/columnKinds.ts';
 import { isLabelName, isRemarkName, isSeedName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
 import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
@@ -117,4 +117,26 @@ export function mayNameSystems(table: MeasurementTable, name: string): boolean {
   const { categories, role } = detailOf(table, name);
   if (role) return role === 'setting';
   return categories ? !isRemarkName(name) && !isCircumstanceName(name) : isSettingName(name);
+}
+
+/** Whether a column was varied by plan among the rows that agree in `used`, and explains most of their spread in `y`. */
+export function changesValue(table: MeasurementTable, name: string, used: string[], y: string): boolean {
+  const isMeasured = kindFromName(name, '') !== undefined && !isSettingName(name);
+  const isAuxiliary = [isSpreadName, isSeedName, isRepeatName, isRemarkName].some((test) => test(name));
+  if (name === y || detailOf(table, name).role || isMeasured || isAuxiliary) return false;
+  const [cells, values, ...keys] = [name, y, ...used].map((column) => valuesOf(table, column));
+  if (listSwept(cells, keys[0]).every(([, sizes]) => sizes < MIN_SIZES_WITHOUT_HINT)) return false;
+  const split = (rows: Iterable<number>): [number | null, number[]][] => groups(rows, (row) => cells[row]);
+  const pools = groups(cells.keys(), (row) => keys.map((key) => key[row]).join()).map(([, rows]) => rows);
+  // Another measurement may explain `y` too, but its values come neither equally often nor in one order.
+  const tallies = new Set(pools.flatMap(split).map(([cell, rows]) => `${cell},${rows.length}`));
+  const orders = new Set(pools.flatMap((rows) => pairs(split(rows), ([a], [b]) => Number(a) < Number(b))));
+  if (tallies.size > countDistinct(cells) || orders.size > 1) return false;
+  const shifts = new Map<number, number>();
+  for (const rows of pools.filter((pool) => split(pool).length > 1)) {
+    const usual = mean(rows, (row) => values[row]) ?? NaN;
+    for (const row of rows) shifts.set(row, (values[row] ?? NaN) / usual - 1);
+  }
+  const parts = split(shifts.keys()).map(([, rows]) => rows.map((row) => shifts.get(row)));
+  return 2 * sum(parts, (part) => sum(part) ** 2 / part.length) > sum(shifts, ([, shift]) => shift ** 2);
 }
