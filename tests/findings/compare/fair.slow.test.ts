@@ -167,10 +167,10 @@ describe('the price', () => {
   it('is money where the designs spend it differently, and a row says what it assumes', async () => {
     const { rows } = await openList(open('votes-level-off'), 'architecture.strategy');
     expect(
-      [rows['Debate, then vote'].priceText, rows['Plurality vote'].priceText].map((text) =>
+      [rows['Stop at a lead'].priceText, rows['Plurality vote'].priceText].map((text) =>
         text?.replace(/\s/, ' '),
       ),
-    ).toEqual(['11 ¢', '8 ¢']);
+    ).toEqual(['4.8 ¢', '8 ¢']);
     expect(rows['Best of N with a checker'].remark).toBe('the checker is assumed to be perfect and free');
   });
 

@@ -143,7 +143,7 @@ export function RankingTable(props: RankingTableProps): ReactNode {
       <>
         <td className="ranking-figure">{row.figure}</td>
         {hasReal && <td>{row.real === undefined ? '–' : formatPlotted(row.real, '%')}</td>}
-        {ranking.price && <td>{row.priceText}</td>}
+        {ranking.price && <td>{row.priceText ?? '–'}</td>}
         {trace && (
           <td className="ranking-curve">
             <svg {...CURVE_SIZE} role="img" aria-label={describeCurve(row, ranking) || 'Not measured yet'}>
