@@ -128,7 +128,8 @@ function shortestQueueCase({ scenario: fields, id, metric }: Case, { reps, seed 
   const end = numberIn(textOf(fields.run), 'T') || SUPERMARKET_SECONDS;
   const warmUp = numberIn(textOf(fields.run), 'first') || end * WARM_UP;
   const runs = measureReplicates(setup, seed, reps, warmUp, end);
-  return { ...summarizeRuns(runs, 'sojourn'), ...shownRun(setup, seed, end, 'sojourn') };
+  // The run has more events than the page allows a curve, so the page quotes the figure.
+  return { ...summarizeRuns(runs, 'sojourn'), scenario: serviceScenario(setup, seed) };
 }
 
 /** The relative error of Little's law, L = λW. It is exact between two empty states, so the run ends in one. */
