@@ -13,7 +13,7 @@ const TRIES = 24;
 
 /** In MB. Loaded code and measured curves stay in memory; runs must not. */
 const MAX_HEAP_GROWTH = 10;
-/** In MB, for a second pass over the same steps, which is made if the first exceeds its limit. */
+/** In MB, for a repeat of the steps that loads no code, which is made if the first exceeds its limit. */
 const MAX_REPEATED_GROWTH = 3;
 
 /** Heap size in MB after garbage collection. */
@@ -34,6 +34,8 @@ test(`random input does not break the page: seed ${seed}, ${count} steps`, async
     const problems: string[] = [];
     let done: string[] = [];
     watch(page, address, problems);
+    const scripts = new Set<string>();
+    page.on('request', (request) => request.resourceType() === 'script' && scripts.add(request.url()));
     try {
       await new Lab(page, address).open('questions');
       await page.evaluate(() => navigator.serviceWorker.ready.then(() => undefined));
@@ -46,9 +48,15 @@ test(`random input does not break the page: seed ${seed}, ${count} steps`, async
       };
       if ((await runAndMeasureGrowth()) > MAX_HEAP_GROWTH && problems.length === 0) {
         // Code is loaded only once, whereas a leak grows again when the steps are repeated.
-        const again = await runAndMeasureGrowth();
+        // Steps choose controls by position, so a repeat can reach another page and load its code too.
+        let again: number;
+        let loaded: number;
+        do {
+          loaded = scripts.size;
+          again = await runAndMeasureGrowth();
+        } while (again > MAX_REPEATED_GROWTH && scripts.size > loaded);
         if (again > MAX_REPEATED_GROWTH)
-          problems.push(`a second pass added ${again.toFixed(0)} MB to the heap`);
+          problems.push(`a pass that loaded no code added ${again.toFixed(0)} MB to the heap`);
       }
     } catch (error) {
       problems.push(String(error));
