@@ -3,7 +3,7 @@
  * that was cut off, is reported and skipped.
  */
 import { SpanLists } from './largeRequests.ts';
-import { MAX_BROKEN_LINES } from './limits.ts';
+import { MAX_BROKEN_LINES } from '../input/traceLimits.ts';
 import { type Extent, lineEnd, scanValue } from './scanJson.ts';
 
 /** Python writes ids as bare 64- and 128-bit integers, which JSON.parse would round. */

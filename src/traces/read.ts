@@ -10,7 +10,13 @@ import { buildTrace } from './build/trace.ts';
 import { formatLabels } from './formats.ts';
 import { applyScoreFile, readScoreFile, type ScoreFile } from './groups/folderScores.ts';
 import { jsonValues } from './jsonValues.ts';
-import { checkSize, checkSpanCount, isTableFileName, LimitError, MAX_TRACE_BYTES } from './limits.ts';
+import {
+  checkSize,
+  checkSpanCount,
+  isTableFileName,
+  LimitError,
+  MAX_TRACE_BYTES,
+} from '../input/traceLimits.ts';
 import type { TraceFormat, TraceRecord, TraceSet } from './model.ts';
 import { isZip, readEvalArchive } from './readers/evalArchive.ts';
 import { detectReader } from './readers/index.ts';

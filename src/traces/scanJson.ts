@@ -1,6 +1,6 @@
 /** Finds the end of a JSON object or list in a longer text, without parsing it. */
 import { SPAN_LIST_DEPTH, type SpanLists } from './largeRequests.ts';
-import { LimitError, MAX_JSON_DEPTH } from './limits.ts';
+import { LimitError, MAX_JSON_DEPTH } from '../input/traceLimits.ts';
 
 const NEWLINE = 0x0a;
 const SPACE = 0x20;

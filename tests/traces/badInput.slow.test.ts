@@ -4,7 +4,7 @@ import { expect, it } from 'vitest';
 import { encodeFile } from '../../src/document/links/savedFile.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import { looksLikeTrace } from '../../src/traces/formats.ts';
-import { MAX_TRACE_BYTES } from '../../src/traces/limits.ts';
+import { MAX_TRACE_BYTES } from '../../src/input/traceLimits.ts';
 import { inspectTrace } from '../../src/traces/replay/inspect.ts';
 import { createReplay } from '../../src/traces/replay/replay.ts';
 import { Replayer } from '../../src/traces/whatIf/replayer.ts';

@@ -4,7 +4,7 @@ import { type EvidenceRow, familyLabels, matchesQuery, mismatchesFirst } from '.
 import { Picker } from '../common/controls/Picker.tsx';
 import { useAsync } from '../common/useAsync.ts';
 import { EvidenceItem } from './EvidenceItem.tsx';
-import './report.css';
+import '../common/report.css';
 
 const FIRST_ROWS = 40;
 

@@ -5,7 +5,7 @@ import { results } from './store/results.ts';
 import type { Route } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { EvidenceList } from './EvidenceList.tsx';
-import { ReportTable } from './ReportTable.tsx';
+import { ReportTable } from '../common/ReportTable.tsx';
 import { ValidationChart } from './ValidationChart.tsx';
 import { architectureEntry } from '../../content/questions/customPages.ts';
 import { PaperResults } from './paper/PaperResults.tsx';

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { showError } from '../common/store/errors.ts';
 import { sectionOf } from '../common/store/route.ts';
-import { droppedFiles } from '../traces/store/droppedFiles.ts';
+import { droppedFiles } from '../common/store/droppedFiles.ts';
 import { useDropAndPaste } from '../common/useDropAndPaste.ts';
 import { routeFiles, routePasted } from './routeFiles.ts';
 

@@ -1,9 +1,9 @@
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { withPath } from './store/droppedFiles.ts';
+import { withPath } from '../common/store/droppedFiles.ts';
 import { joinsFolders, openOrJoin, openText } from './store/folders.ts';
 import { choose, library, reportError } from './store/library.ts';
-import { isReadFromFolder } from '../../traces/limits.ts';
+import { isReadFromFolder } from '../../input/traceLimits.ts';
 import { Dialog } from '../common/Dialog.tsx';
 
 /** The files of a chosen folder that may be traces, named by their paths. */

@@ -1,12 +1,12 @@
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { formatLabels } from '../../traces/formats.ts';
-import { isTableFileName, MAX_TRACE_BYTES } from '../../traces/limits.ts';
+import { isTableFileName, MAX_TRACE_BYTES } from '../../input/traceLimits.ts';
 import type { Route } from '../common/store/route.ts';
 import { ImportWarnings } from './ImportWarnings.tsx';
 import { BackButton, OpenButtons } from './OpenButtons.tsx';
 import { OtherSources } from './OtherSources.tsx';
-import { droppedFiles } from './store/droppedFiles.ts';
+import { droppedFiles } from '../common/store/droppedFiles.ts';
 import { openOrJoin, openText } from './store/folders.ts';
 import { addScores, findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';

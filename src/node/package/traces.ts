@@ -2,7 +2,7 @@ import { createReadStream } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { MAX_SNIFFED_BYTES, rejectOwnFormat } from '../../document/links/ownFormats.ts';
-import { checkSize, isReadFromFolder } from '../../traces/limits.ts';
+import { checkSize, isReadFromFolder } from '../../input/traceLimits.ts';
 import type { TraceSet } from '../../traces/model.ts';
 import { parseTraces, type ReadOptions, type TraceFile } from '../../traces/read.ts';
 

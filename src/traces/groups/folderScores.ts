@@ -1,6 +1,6 @@
 /** Scores from the tables that are opened together with traces, as in a folder of results. */
 import { decodeText } from '../../input/decode.ts';
-import { MAX_SCORE_BYTES } from '../limits.ts';
+import { MAX_SCORE_BYTES } from '../../input/traceLimits.ts';
 import type { Trace } from '../model.ts';
 import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';

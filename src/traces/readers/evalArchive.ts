@@ -2,7 +2,7 @@
 import { type AsyncFlateStreamHandler, Unzip, UnzipInflate } from 'fflate';
 import { decompress, joinChunks } from '../../input/decode.ts';
 import { decodeBytes } from '../../input/encoding.ts';
-import { checkSize, MAX_TRACE_BYTES } from '../limits.ts';
+import { checkSize, MAX_TRACE_BYTES } from '../../input/traceLimits.ts';
 
 /** The archive is fed to fflate in small pieces, because it recurses for each file in a piece and inflates it all at once. */
 const STEP_BYTES = 16_384;

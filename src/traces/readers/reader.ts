@@ -1,6 +1,6 @@
 /** The interface that the reader of each trace format implements, and helpers that the readers share. */
 import { groups } from 'd3';
-import { checkSpanCount } from '../limits.ts';
+import { checkSpanCount } from '../../input/traceLimits.ts';
 import type { Label, SpanRecord, TraceFormat, TraceRecord } from '../model.ts';
 import {
   asObject,

@@ -10,7 +10,7 @@ import type { AttemptColumns } from '../../input/attempts/names.ts';
 import { type AttemptSet, readLayout } from '../../input/attempts/read.ts';
 import { type AttemptTable, readAttemptFiles, type TableFile } from '../../input/attempts/table.ts';
 import { type TablePreview, previewTable } from '../../input/tables/cells.ts';
-import { checkSize } from '../../traces/limits.ts';
+import { checkSize } from '../../input/traceLimits.ts';
 import { readRecords } from '../../traces/read.ts';
 import { compareNames } from '../../traces/values.ts';
 

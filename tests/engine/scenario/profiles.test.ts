@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { LATER_BENCHMARKS_MISS } from '../../../src/app/evidence/Caveat.tsx';
+import { LATER_BENCHMARKS_MISS } from '../../../src/app/common/Caveat.tsx';
 import { agentLimit } from '../../../src/document/parameters.ts';
 import { catalog, findInCatalog } from '../../../src/engine/catalog.ts';
 import { finderOf } from '../../../src/engine/contract/description.ts';

@@ -5,7 +5,7 @@ import { gainOf, type StudyMean, studies, studyMeans } from '../../../content/me
 import { Dialog } from '../../common/Dialog.tsx';
 import { formatGain, nameKind, STUDY_COUNT } from './draw/describe.ts';
 import { GainsCaveats, GainsSummary } from './Reading.tsx';
-import '../report.css';
+import '../../common/report.css';
 
 function StudyRows({ id, means }: { id: string; means: readonly StudyMean[] }): ReactNode {
   const { credit, note, source, costUnit } = studies[id];

@@ -6,7 +6,7 @@ import {
 } from '../../../content/questions/architecture/coordination.ts';
 import type { Coordination } from '../../../content/questions/architecture/paper.ts';
 import { formatChange } from '../../common/format.ts';
-import { ReportTable } from '../ReportTable.tsx';
+import { ReportTable } from '../../common/ReportTable.tsx';
 
 interface CoordinationTableProps {
   /** The baseline's means. */

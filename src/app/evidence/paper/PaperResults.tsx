@@ -18,15 +18,15 @@ import {
   teamIds,
 } from '../../../content/questions/architecture/paper.ts';
 import { architectureEntry } from '../../../content/questions/customPages.ts';
-import { Caveat } from '../Caveat.tsx';
+import { Caveat } from '../../common/Caveat.tsx';
 import { MeasuredTeams } from '../measured/MeasuredTeams.tsx';
 import { GainsSummary } from '../measured/Reading.tsx';
 import { results } from '../store/results.ts';
-import { useLinkProblems } from '../useLinkProblems.ts';
+import { useLinkProblems } from '../../common/useLinkProblems.ts';
 import { BenchmarksView } from './BenchmarksView.tsx';
 import { CoordinationTable } from './CoordinationTable.tsx';
 import { EffectsView } from './EffectsView.tsx';
-import '../report.css';
+import '../../common/report.css';
 import './architecture.css';
 
 /** A design's simulated metrics, averaged over the benchmarks. */

@@ -9,7 +9,7 @@ import { formatCount } from '../../../document/format.ts';
 import { formatNumber } from '../../common/format.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Menu } from '../../common/Menu.tsx';
-import { Caveat } from '../../evidence/Caveat.tsx';
+import { Caveat } from '../../common/Caveat.tsx';
 import { useController, usePlayground, useRunLabels, useRunSuffix, useSession } from '../context.ts';
 import { isReplacingRun } from '../store/state.ts';
 import { withAgentNames } from '../../session/agentNames.ts';

@@ -6,15 +6,15 @@ import { advisorEntry } from '../../../content/questions/customPages.ts';
 import { howMany } from '../../../content/questions/index.ts';
 import { replaceHash } from '../../common/store/route.ts';
 import { useAsync } from '../../common/useAsync.ts';
-import { Caveat } from '../../evidence/Caveat.tsx';
-import { useLinkProblems } from '../../evidence/useLinkProblems.ts';
+import { Caveat } from '../../common/Caveat.tsx';
+import { useLinkProblems } from '../../common/useLinkProblems.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { AdvisorForm } from './AdvisorForm.tsx';
 import type { Advice } from './store/advice.ts';
 import { type AdvisorState, formatAdvisorLink, parseAdvisorLink, withInputs } from './store/advisor.ts';
 import { playgroundLink } from './store/playgroundLink.ts';
 import { useAdvice } from './useAdvice.ts';
-import '../../evidence/report.css';
+import '../../common/report.css';
 import './advisor.css';
 
 function Method({ state, advice }: { state: AdvisorState; advice: Advice }): ReactNode {

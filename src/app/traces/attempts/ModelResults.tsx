@@ -12,7 +12,7 @@ import { fittedModelLink } from '../../../document/links/fittedAttempts.ts';
 import { quote } from '../../../input/report.ts';
 import { closeDialog } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
-import { ReportTable } from '../../evidence/ReportTable.tsx';
+import { ReportTable } from '../../common/ReportTable.tsx';
 import { GainChart } from './AttemptCharts.tsx';
 
 const MAX_SUSPECT_KEYS = 100;

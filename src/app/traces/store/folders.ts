@@ -2,11 +2,11 @@
  * Opens the files and folders that are given to the Traces page. Folders that are opened one after another form one
  * import, with a group of runs for each. A file from a folder has its path as its name.
  */
-import { isTableFileName } from '../../../traces/limits.ts';
+import { isTableFileName } from '../../../input/traceLimits.ts';
 import { askForKind, openOwnFiles } from '../../common/store/handover.ts';
 import { offerToAttempts } from './handover.ts';
-import { withPath } from './droppedFiles.ts';
-import { offerFlowchart } from './flowcharts.ts';
+import { withPath } from '../../common/store/droppedFiles.ts';
+import { offerFlowchart } from '../../common/store/flowcharts.ts';
 import { chooseGrouping, groupingStore } from './grouping.ts';
 import { closeSource, library, openFiles, type TraceSource } from './library.ts';
 

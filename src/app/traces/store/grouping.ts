@@ -4,7 +4,7 @@ import { decodeText } from '../../../input/decode.ts';
 import type { GroupOptions } from '../../../traces/groups/report.ts';
 import { hasCalls } from '../../../traces/groups/runs.ts';
 import { joinScoreTables, parseScoreTable } from '../../../traces/groups/scores.ts';
-import { MAX_SCORE_BYTES } from '../../../traces/limits.ts';
+import { MAX_SCORE_BYTES } from '../../../input/traceLimits.ts';
 import type { TraceConnection } from './connection.ts';
 import { library, type TraceSource } from './library.ts';
 

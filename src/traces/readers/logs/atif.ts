@@ -10,7 +10,7 @@
  * agent's trajectory with its continuations, and a trace is a thread with those of its subagents.
  */
 import { group } from 'd3';
-import { isTableFileName } from '../../limits.ts';
+import { isTableFileName } from '../../../input/traceLimits.ts';
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { createUsage } from '../../usage.ts';
 import {

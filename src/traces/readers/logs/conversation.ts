@@ -1,5 +1,5 @@
 /** The readers of chat logs and session logs use this to turn a sequence of messages into spans. */
-import { checkSpanCount } from '../../limits.ts';
+import { checkSpanCount } from '../../../input/traceLimits.ts';
 import type { SpanRecord, TraceRecord } from '../../model.ts';
 import { transferRecipient } from '../attributes/interpret.ts';
 

@@ -8,7 +8,7 @@
  */
 import { group } from 'd3';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../engine/math/timeQueue.ts';
-import { checkSpanCount } from '../../limits.ts';
+import { checkSpanCount } from '../../../input/traceLimits.ts';
 import { type Label, SPAN_NAME_SOURCE, type SpanRecord, type TraceRecord } from '../../model.ts';
 import { readProviderUsage } from '../../usage.ts';
 import { asNumber, asObject, asObjects, asString, asTime, isObject, type JsonObject } from '../../values.ts';

@@ -1,7 +1,7 @@
 import { normalizeText } from '../../../input/decode.ts';
 import { previewText } from '../../../input/encoding.ts';
 import { MERMAID_HEADER } from '../../../input/graph/mermaid.ts';
-import { openInPlayground } from '../../common/store/handover.ts';
+import { openInPlayground } from './handover.ts';
 
 const HEAD_BYTES = 20_000;
 

@@ -1,4 +1,4 @@
-import { checkSize, isReadFromFolder } from '../../../traces/limits.ts';
+import { checkSize, isReadFromFolder } from '../../../input/traceLimits.ts';
 
 /** Puts a file's folders in its name, which is all that reaches the worker. The content is not copied. */
 export const withPath = (file: File, path: string): File => new File([file], path || file.name);

@@ -1,5 +1,5 @@
 import { createContext, type ReactNode, use, useEffect, useMemo, useState } from 'react';
-import { openHelp } from '../common/store/dialogs.ts';
+import { openHelp } from './store/dialogs.ts';
 
 /** The caveat of the five team designs that are fitted to a paper. public/docs/team-model.md has the test. */
 export const LATER_BENCHMARKS_MISS =

@@ -1,5 +1,5 @@
 import { useEffect } from 'react';
-import { dismissNotice, showNotice } from '../common/store/notices.ts';
+import { dismissNotice, showNotice } from './store/notices.ts';
 
 const NOTICE_ID = 'link-problems';
 
