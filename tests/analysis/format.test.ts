@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { formatFixed, formatMoney, formatNumber, formatRounded } from '../../src/engine/contract/format.ts';
 import { formatRoughly } from '../../src/document/format.ts';
 import { formatQuantity } from '../../src/app/common/format.ts';
-import { formatCost } from '../../src/traces/display.ts';
+import { formatCost } from '../../src/extras/traces/display.ts';
 
 it.each([
   [0, '$0'],

@@ -1,6 +1,6 @@
 import { once } from 'node:events';
 import { start } from '../helpers/command.ts';
-import { startAgents } from '../traces/exporters.ts';
+import { startAgents } from '../extras/traces/exporters.ts';
 import { expect, test, watch } from './lab.ts';
 
 test.use({ reducedMotion: 'reduce' });

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import type { Page } from '@playwright/test';
-import { agent, call, lines, request, span, teamRun, teamSpans } from '../traces/fixtures.ts';
+import { agent, call, lines, request, span, teamRun, teamSpans } from '../extras/traces/fixtures.ts';
 import { findings } from './axe.ts';
 import { expect, test } from './lab.ts';
 

@@ -2,7 +2,7 @@ import type { Page } from '@playwright/test';
 import { encodeLink } from '../../src/document/links/link.ts';
 import { workflowView } from '../../src/document/links/workflowView.ts';
 import { WORKFLOW_SCENARIO } from '../../src/input/workflow/scenario.ts';
-import { graphRunsText, repeat } from '../traces/workflow/graphRuns.ts';
+import { graphRunsText, repeat } from '../extras/traces/workflow/graphRuns.ts';
 import { findings } from './axe.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './lab.ts';

@@ -11,7 +11,7 @@ import type { TestProject } from 'vitest/node';
 import { buildConstants, nameBuild, nodeOutputOptions } from '../../src/node/tools/build.mjs';
 import { removeStaleBuilds } from '../../src/node/tools/cli.mjs';
 
-/** None of them imports another folder of `src`. */
+/** Apart from `UNBUNDLED`, none of them imports another folder of `src`. */
 export const bundledLayers = [
   'engine',
   'input',
@@ -21,9 +21,11 @@ export const bundledLayers = [
   'teaching',
   'findings',
   'programs',
-  'traces',
-  'evidence',
+  'extras',
 ];
+
+/** The parts of the extras that belong to the page or a worker, and the table that loads them. */
+const UNBUNDLED = /[\\/]extras[\\/](index\.ts$|\w+[\\/](page|worker)[\\/])/;
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 /** `npm ci` empties this folder, so new dependencies find no old bundle. */
@@ -37,7 +39,7 @@ const listFiles = (): string[] =>
     readdirSync(join(root, 'src', layer), { recursive: true, encoding: 'utf8' })
       .filter((path) => /(?<!\.d)\.ts$/.test(path))
       .map((path) => join(root, 'src', layer, path))
-      .filter((path) => path !== guest),
+      .filter((path) => path !== guest && !UNBUNDLED.test(path)),
   );
 
 /** Writes `bundle.mjs`, and `exports.json`, which says where it has the exports of each file. */

@@ -1,6 +1,6 @@
 /** Published predictions from a graph's structure, with which the topologies are tested. */
 import { degree, edgeCount, type Graph } from '../../src/engine/contract/graph.ts';
-import { algebraicConnectivity } from '../../src/evidence/theory/graphs/spectrum.ts';
+import { algebraicConnectivity } from '../../src/extras/evidence/theory/graphs/spectrum.ts';
 
 /**
  * The fraction of random removals that destroys the giant component, predicted from the degrees: 1 - 1 / (κ -

@@ -79,6 +79,8 @@ export interface Import {
   written: string;
   /** True if the import is erased at compile time. */
   typeOnly: boolean;
+  /** True for an `import()`, which loads its file on demand. */
+  dynamic: boolean;
 }
 
 const importLists = new Map<string, Import[]>();
@@ -92,10 +94,10 @@ export function listImports(path: string): Import[] {
 /** Reads the parser's summary of the module, which costs a fraction of its syntax tree. */
 function findImports(path: string): Import[] {
   const found: Import[] = [];
-  const add = (written: string, typeOnly: boolean): void => {
+  const add = (written: string, typeOnly: boolean, dynamic = false): void => {
     const bare = written.replace(/\?.*$/, '');
     const to = bare.startsWith('.') ? posix.join(dirname(path), bare) : bare;
-    found.push({ from: path, to, written, typeOnly });
+    found.push({ from: path, to, written, typeOnly, dynamic });
   };
   const text = read(path);
   const { staticImports, staticExports, dynamicImports } = parse(path, text).module;
@@ -108,7 +110,7 @@ function findImports(path: string): Import[] {
   }
   for (const { moduleRequest } of dynamicImports) {
     const literal = /^['"](.*)['"]$/.exec(text.slice(moduleRequest.start, moduleRequest.end));
-    if (literal) add(literal[1], false);
+    if (literal) add(literal[1], false, true);
   }
   // A worker's file, named in a `new URL`, is loaded as an import is.
   for (const [, written] of text.matchAll(/new URL\(\s*'(\.[^']*\.tsx?)'/g)) add(written, false);

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { loadJson } from '../../src/document/links/load.ts';
 import type { DatasetState } from '../../src/engine/modules/environments/datasets/dataset/index.ts';
 import { openWorld } from '../../src/engine/open.ts';
-import { layerState } from '../../src/evidence/layerState.ts';
+import { layerState } from '../../src/extras/evidence/layerState.ts';
 import { scenarioWithData } from '../../src/input/dataScenario.ts';
 import { importData } from '../../src/input/importData.ts';
 import { importFile } from '../../src/input/importFile.ts';

@@ -11,7 +11,7 @@ import { simulate } from '../engine/modules/environments/workloads/workflow/help
 import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
 const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
-const fromJavaScript = readExport('../traces/workflow/recording/workflow.mmd');
+const fromJavaScript = readExport('../extras/traces/workflow/recording/workflow.mmd');
 const fromPython = readExport('./flowcharts/langGraphPython.mmd');
 
 describe('an export of LangGraph', () => {

@@ -14,12 +14,12 @@ import { type AttemptColumns, NO_COLUMN } from '../../input/attempts/names.ts';
 import { type Attempt, type AttemptSet, readAttempts } from '../../input/attempts/read.ts';
 import { type AttemptTable, readAttemptFiles } from '../../input/attempts/table.ts';
 import { withContext } from '../../input/report.ts';
-import { listPrice } from '../../traces/analysis/priceTable.ts';
-import { attemptsOfRuns } from '../../traces/groups/attempts.ts';
-import { checkGroupOptions, reportGroups } from '../../traces/groups/report.ts';
-import { runRow } from '../../traces/groups/runs.ts';
-import type { TraceSet } from '../../traces/model.ts';
-import { parseTraces, type TraceFile } from '../../traces/read.ts';
+import { listPrice } from '../../extras/traces/analysis/priceTable.ts';
+import { attemptsOfRuns } from '../../extras/traces/groups/attempts.ts';
+import { checkGroupOptions, reportGroups } from '../../extras/traces/groups/report.ts';
+import { runRow } from '../../extras/traces/groups/runs.ts';
+import type { TraceSet } from '../../extras/traces/model.ts';
+import { parseTraces, type TraceFile } from '../../extras/traces/read.ts';
 import { readFiles } from './traces.ts';
 
 /** For traces, `task`, `correct`, `answer` and `group` name attributes. */

@@ -1,11 +1,11 @@
 import type { Bounded } from '../../analysis/statistics/regression.ts';
 import { rejectValue, show } from '../../engine/contract/values.ts';
 import { listSome } from '../../input/report.ts';
-import type { Trace } from '../../traces/model.ts';
-import { withoutSerial } from '../../traces/values.ts';
-import { listCaveats } from '../../traces/whatIf/caveats.ts';
-import { IGNORES_SHARING, nameTarget, UNKNOWN_WAITS } from '../../traces/whatIf/describe.ts';
-import { type Changes, canReplay, Replayer, type Saving } from '../../traces/whatIf/replayer.ts';
+import type { Trace } from '../../extras/traces/model.ts';
+import { withoutSerial } from '../../extras/traces/values.ts';
+import { listCaveats } from '../../extras/traces/whatIf/caveats.ts';
+import { IGNORES_SHARING, nameTarget, UNKNOWN_WAITS } from '../../extras/traces/whatIf/describe.ts';
+import { type Changes, canReplay, Replayer, type Saving } from '../../extras/traces/whatIf/replayer.ts';
 
 const MIN_SPEED = 0.01;
 const MAX_SPEED = 1000;

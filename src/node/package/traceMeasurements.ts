@@ -2,9 +2,9 @@
 import { isObject } from '../../engine/contract/values.ts';
 import { parseJsonOrLines } from '../../input/tables/json.ts';
 import type { MeasurementTable } from '../../input/measurements/table.ts';
-import type { TraceSummary } from '../../traces/analysis/summary.ts';
-import { hasCalls } from '../../traces/groups/runs.ts';
-import { addKnown } from '../../traces/usage.ts';
+import type { TraceSummary } from '../../extras/traces/analysis/summary.ts';
+import { hasCalls } from '../../extras/traces/groups/runs.ts';
+import { addKnown } from '../../extras/traces/usage.ts';
 
 export const TRACE_SUMMARY_COMMAND = 'murmuration trace FOLDER --group-by agents --json';
 

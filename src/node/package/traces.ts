@@ -3,8 +3,8 @@ import { readdir, readFile, stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
 import { MAX_SNIFFED_BYTES, rejectOwnFormat } from '../../document/links/ownFormats.ts';
 import { checkSize, isReadFromFolder } from '../../input/traceLimits.ts';
-import type { TraceSet } from '../../traces/model.ts';
-import { parseTraces, type ReadOptions, type TraceFile } from '../../traces/read.ts';
+import type { TraceSet } from '../../extras/traces/model.ts';
+import { parseTraces, type ReadOptions, type TraceFile } from '../../extras/traces/read.ts';
 
 /** Yields each file with its size, which is 0 for a pipe. Symbolic links inside a folder are not followed. */
 async function* listFiles(path: string): AsyncGenerator<[path: string, size: number]> {

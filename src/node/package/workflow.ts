@@ -3,7 +3,7 @@
  * A workflow's width is the number of copies of a step that it fans out to. The pilot is the recorded runs from
  * which it is learned.
  */
-import { learnedWorkflowDocument } from '../../document/links/learnedWorkflow.ts';
+import { learnedWorkflowDocument } from '../../extras/traces/workflow/learnedWorkflow.ts';
 import { defaultsOf, integer, type Param } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { checkValue, rejectValue, show } from '../../engine/contract/values.ts';
@@ -13,16 +13,16 @@ import { params } from '../../engine/modules/environments/workloads/workflow/par
 import { checkSize, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import { type ServerLaw, serverValues } from '../../engine/modules/environments/workloads/workflow/server.ts';
 import { listSome } from '../../input/report.ts';
-import type { Price } from '../../traces/analysis/cost.ts';
-import { createPricing } from '../../traces/analysis/summary.ts';
-import type { TraceSet } from '../../traces/model.ts';
-import { explainPercentile } from '../../traces/workflow/comparison.ts';
-import { describeNodes, type NodeLaws } from '../../traces/workflow/describe.ts';
-import { type LearnedWorkflow, learnFromPilot } from '../../traces/workflow/learn.ts';
-import { WORK_RULES, type WorkRule } from '../../traces/workflow/nodes.ts';
-import { readPilot } from '../../traces/workflow/pilot.ts';
-import { predictWorkflow, type WorkflowPrediction } from '../../traces/workflow/predict.ts';
-import { priceNodes, withPrices } from '../../traces/workflow/prices.ts';
+import type { Price } from '../../extras/traces/analysis/cost.ts';
+import { createPricing } from '../../extras/traces/analysis/summary.ts';
+import type { TraceSet } from '../../extras/traces/model.ts';
+import { explainPercentile } from '../../extras/traces/workflow/comparison.ts';
+import { describeNodes, type NodeLaws } from '../../extras/traces/workflow/describe.ts';
+import { type LearnedWorkflow, learnFromPilot } from '../../extras/traces/workflow/learn.ts';
+import { WORK_RULES, type WorkRule } from '../../extras/traces/workflow/nodes.ts';
+import { readPilot } from '../../extras/traces/workflow/pilot.ts';
+import { predictWorkflow, type WorkflowPrediction } from '../../extras/traces/workflow/predict.ts';
+import { priceNodes, withPrices } from '../../extras/traces/workflow/prices.ts';
 
 const { concurrency, tokensPerMinute, burst, requestsPerMinute, requestBurst } = params;
 const { whenFull, backoffSeconds, maxRetries } = params;

@@ -2,11 +2,11 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { errorText, isObject } from '../../engine/contract/values.ts';
-import { readCases, selectCases } from '../../evidence/select.ts';
-import { originLabels } from '../../evidence/originLabels.ts';
-import { originOf, origins } from '../../evidence/origin.ts';
-import { type Row, rowOf, runCase } from '../../evidence/run.ts';
-import type { Case, Figure } from '../../evidence/types.ts';
+import { readCases, selectCases } from '../../extras/evidence/select.ts';
+import { originLabels } from '../../extras/evidence/originLabels.ts';
+import { originOf, origins } from '../../extras/evidence/origin.ts';
+import { type Row, rowOf, runCase } from '../../extras/evidence/run.ts';
+import type { Case, Figure } from '../../extras/evidence/types.ts';
 import { refuseForeignFile } from '../package/ownFile.ts';
 
 const HELP = `Compares the engine with published results, measured curves and closed forms.

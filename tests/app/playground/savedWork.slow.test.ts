@@ -16,7 +16,7 @@ import '../../../src/node/package/sandbox.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
-import { TraceService } from '../../../src/worker/traces/service.ts';
+import { TraceService } from '../../../src/extras/traces/worker/service.ts';
 import { stubBrowser, writeInOtherTab } from '../fakeBrowser.ts';
 import { gossip } from '../session/helpers.ts';
 import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
@@ -34,7 +34,7 @@ const { routeFiles, routePasted } = await import('../../../src/app/shell/routeFi
 const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts');
 const { pendingFileStore } = await import('../../../src/app/common/store/handover.ts');
 const { navigate } = await import('../../../src/app/common/store/route.ts');
-const { openOrJoin } = await import('../../../src/app/traces/store/folders.ts');
+const { openOrJoin } = await import('../../../src/extras/traces/page/store/folders.ts');
 const { PlaygroundController } = await import('../../../src/app/playground/store/controller.ts');
 const { openLink } = await import('../../../src/app/playground/files/store/editing.ts');
 const { openFile } = await import('../../../src/app/playground/files/store/importing.ts');

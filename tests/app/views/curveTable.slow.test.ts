@@ -2,15 +2,15 @@ import { deviation, mean } from 'd3';
 import { expect, it, vi } from 'vitest';
 import { curveChart } from '../../../src/app/playground/scaling/draw/curveChart.ts';
 import { scenarioCurves } from '../../../src/app/playground/scaling/draw/scenarioCurves.ts';
-import { pageAnswerOf } from '../../../src/app/playground/yourSystem/store/pageAnswer.ts';
+import { pageAnswerOf } from '../../../src/extras/yourSystem/page/store/pageAnswer.ts';
 import { chartTable } from '../../../src/app/views/charts/draw/describe.ts';
 import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
 import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../../src/findings/points/studies.ts';
-import { measureLine } from '../../../src/findings/yourSystem/curve.ts';
+import { measureLine } from '../../../src/extras/yourSystem/curve.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import { withScaling } from '../../findings/states.ts';
-import { answer, system } from '../../findings/yourSystem/answer.ts';
+import { answer, system } from '../../extras/yourSystem/answer.ts';
 import { findExample } from '../playground/tweaks.ts';
 
 vi.mock('../../../src/app/results/workers.ts', () => ({}));

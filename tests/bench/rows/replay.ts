@@ -1,7 +1,7 @@
 import { range } from 'd3';
 import { replayTrace } from '../../../src/node/package/replay.ts';
-import { parseTraces } from '../../../src/traces/read.ts';
-import { agent, call, lines, request, span, tool } from '../../traces/fixtures.ts';
+import { parseTraces } from '../../../src/extras/traces/read.ts';
+import { agent, call, lines, request, span, tool } from '../../extras/traces/fixtures.ts';
 import { cpuTime, type Result } from '../measure.ts';
 
 const RUNS = 500;

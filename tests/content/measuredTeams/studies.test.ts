@@ -6,9 +6,14 @@ import {
   describeRow,
   listCredits,
   tabulatePairs,
-} from '../../../src/app/evidence/measured/draw/describe.ts';
-import { exportGains } from '../../../src/app/evidence/measured/draw/figure.ts';
-import { findMark, findRow, layOutGains, moveMark } from '../../../src/app/evidence/measured/draw/layout.ts';
+} from '../../../src/extras/evidence/page/measured/draw/describe.ts';
+import { exportGains } from '../../../src/extras/evidence/page/measured/draw/figure.ts';
+import {
+  findMark,
+  findRow,
+  layOutGains,
+  moveMark,
+} from '../../../src/extras/evidence/page/measured/draw/layout.ts';
 import type { Palette } from '../../../src/app/views/drawing/draw/palette.ts';
 import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
 import { pairGroups } from '../../../src/content/measuredTeams/pairs.ts';

@@ -6,7 +6,7 @@ import { loadJson } from '../../../src/document/links/load.ts';
 import { teamTasks } from '../../../src/content/measuredTeams/tasks.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
-import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
+import { runTasks } from '../../../src/extras/evidence/paper/runTasks.ts';
 import { isUnfitted, markRealTeam, realTeamOf } from '../../../src/findings/curves/realTeams.ts';
 import { applySettings, headingOf } from '../../../src/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../../src/document/revise.ts';

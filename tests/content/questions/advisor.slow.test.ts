@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { loadLink } from '../../../src/document/links/load.ts';
-import { runTasks } from '../../../src/evidence/paper/runTasks.ts';
+import { runTasks } from '../../../src/extras/evidence/paper/runTasks.ts';
 import { describeOnePass, expectOnePass } from '../../../src/content/advisor/onePass.ts';
 import { costOf } from '../../../src/content/advisor/recommend.ts';
 import {

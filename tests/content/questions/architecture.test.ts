@@ -4,7 +4,7 @@ import { TEAM_BUDGET } from '../../../src/content/advisor/teamScenario.ts';
 import { SUCCESS } from '../../../src/content/questions/architecture/comparison.ts';
 import { computeCoordination } from '../../../src/content/questions/architecture/coordination.ts';
 import { publishedCoordination, teamIds } from '../../../src/content/questions/architecture/paper.ts';
-import { results } from '../../../src/app/evidence/store/results.ts';
+import { results } from '../../../src/extras/evidence/page/store/results.ts';
 
 it('a link runs the design and the task that it names', () => {
   const { scenario, pinned } = loadLink(

@@ -6,7 +6,7 @@ import { metricReaders, metricValues } from '../../../src/engine/kernel/outcome.
 import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../src/extras/evidence/experiments/learning/runs.ts';
 import { moduleProfile } from '../../../src/worker/playground/compatibility.ts';
 import { sampled } from '../../helpers/sample.ts';
 import {

@@ -4,7 +4,7 @@ import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import type { RequestState } from '../../../src/engine/modules/environments/workloads/requests/metrics.ts';
 import type { SwimState } from '../../../src/engine/modules/protocols/membership/swim/state.ts';
-import { layerState } from '../../../src/evidence/layerState.ts';
+import { layerState } from '../../../src/extras/evidence/layerState.ts';
 import { protocolVerdict } from '../modules/protocols/helpers.ts';
 import type { Subject } from './subjects.ts';
 

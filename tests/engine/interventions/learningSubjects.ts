@@ -4,7 +4,7 @@ import type { Choice, Scenario } from '../../../src/engine/contract/scenario.ts'
 import { describe } from '../../../src/engine/describe.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import type { ModelState } from '../../../src/engine/modules/learners/federated/shared/models.ts';
-import { layerState } from '../../../src/evidence/layerState.ts';
+import { layerState } from '../../../src/extras/evidence/layerState.ts';
 import { fits, moduleOf, usualScenario, workloadOf } from '../../../src/worker/playground/compatibility.ts';
 
 export interface Subject {

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { rlState } from '../../../src/evidence/experiments/learning/runs.ts';
+import { rlState } from '../../../src/extras/evidence/experiments/learning/runs.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { learnerSubjects, nameOf, readModel, trainsModel } from './learningSubjects.ts';
 

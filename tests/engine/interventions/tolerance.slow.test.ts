@@ -9,7 +9,7 @@ import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import { protocols } from '../../../src/engine/modules/protocols/index.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { layerState } from '../../../src/evidence/layerState.ts';
+import { layerState } from '../../../src/extras/evidence/layerState.ts';
 import { countDone, hasGoal, limitWorkload, reachesGoal } from './goals.ts';
 import { measureHorizon, openDisturbed, sampleSubjects, type Subject, subjects } from './subjects.ts';
 

@@ -1,12 +1,12 @@
 import { dirname } from 'node:path';
 import { expect, it } from 'vitest';
 import { fit } from '../../../src/node/package/fit.ts';
-import { summarizeTraces } from '../../../src/traces/analysis/summary.ts';
-import { parseTraces } from '../../../src/traces/read.ts';
+import { summarizeTraces } from '../../../src/extras/traces/analysis/summary.ts';
+import { parseTraces } from '../../../src/extras/traces/read.ts';
 import { murmuration } from '../../helpers/command.ts';
 import { createTempFolder } from '../../helpers/folder.ts';
 import { gossip } from '../../analysis/studies/gossip.ts';
-import { teamRun } from '../../traces/fixtures.ts';
+import { teamRun } from '../../extras/traces/fixtures.ts';
 
 const file = createTempFolder();
 

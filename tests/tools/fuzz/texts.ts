@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { catalog } from '../../../src/engine/catalog.ts';
 import { checkValue } from '../../../src/engine/contract/values.ts';
-import { exampleFile } from '../../../src/traces/examples.ts';
-import { parseTraces } from '../../../src/traces/read.ts';
-import { createReplay } from '../../../src/traces/replay/replay.ts';
+import { exampleFile } from '../../../src/extras/traces/examples.ts';
+import { parseTraces } from '../../../src/extras/traces/read.ts';
+import { createReplay } from '../../../src/extras/traces/replay/replay.ts';
 import { isReadable, type Fuzzer, formatError } from './fuzzer.ts';
 import { mutateText } from './mutate.ts';
 import { Random } from './random.ts';

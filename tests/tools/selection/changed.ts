@@ -98,9 +98,9 @@ export function fitBudget(
   });
 }
 
-/** The browser specs that load a changed test file, or are named like a changed folder of `src/app`. */
+/** The browser specs that load a changed test file, or are named like a changed folder of `src/app` or `src/extras`. */
 export function listReachedSpecs(changed: readonly string[], importers: Importers): string[] {
-  const features = changed.flatMap((path) => /^src\/app\/(\w+)\//.exec(path)?.[1] ?? []);
+  const features = changed.flatMap((path) => /^src\/(?:app|extras)\/(\w+)\//.exec(path)?.[1] ?? []);
   const reached = findDistances(
     changed.filter((path) => path.startsWith('tests/')),
     importers,

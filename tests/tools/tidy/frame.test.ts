@@ -56,7 +56,7 @@ describe('the Playground’s areas', () => {
   });
 
   it('are placed, sized or hidden by no other, apart from printing', () => {
-    const others = filesUnder('src/app', /\.css$/).filter((path) => path !== FRAME && path !== PRINT);
+    const others = filesUnder('src', /\.css$/).filter((path) => path !== FRAME && path !== PRINT);
     expect(others.flatMap(listPlacings)).toEqual([]);
   });
 });

@@ -24,7 +24,18 @@ function listsModules(node: Node): boolean {
 }
 
 // Content and scripts choose modules by id. Code that must work with every module reads its `profile`.
-it.each(['engine', 'analysis', 'worker', 'app'])('%s has no list of module ids', (folder) => {
+const folders = [
+  'engine',
+  'analysis',
+  'worker',
+  'app',
+  'extras/traces/worker',
+  'extras/traces/page',
+  'extras/evidence/page',
+  'extras/yourSystem/page',
+];
+
+it.each(folders)('%s has no list of module ids', (folder) => {
   const paths = filesUnder(`src/${folder}`).filter((path) => !exceptions.includes(path));
   expect(paths.length).toBeGreaterThan(0);
   const lists: string[] = [];

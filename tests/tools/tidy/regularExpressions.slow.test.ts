@@ -38,7 +38,7 @@ it('no regular expression takes quadratic time on a long run of one character', 
   const slow: string[] = [];
   const tried = new Set<string>();
   // The evidence code parses the project's own reference cases, not users' files.
-  const paths = filesUnder('src').filter((file) => !file.startsWith('src/evidence/'));
+  const paths = filesUnder('src').filter((file) => !file.startsWith('src/extras/evidence/'));
   for (const path of filesMatching(paths, TWO_SLASHES))
     walk(parseFile(path), (node) => {
       if (node.type !== 'Literal' || !('regex' in node)) return;

@@ -13,15 +13,15 @@ import { replayTrace } from '../../package/replay.ts';
 import { readTraces } from '../../package/traces.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { startReceiver } from '../../server/otlp/receiver.ts';
-import type { TraceSummary } from '../../../traces/analysis/summary.ts';
-import { PRICE_KEYS, type Price } from '../../../traces/analysis/cost.ts';
-import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../traces/groups/runs.ts';
-import { joinScoreTables, parseScoreTable, type ScoreTable } from '../../../traces/groups/scores.ts';
-import type { Trace, TraceSet } from '../../../traces/model.ts';
-import { asLabel, asNumber } from '../../../traces/values.ts';
-import { listCaveats } from '../../../traces/whatIf/caveats.ts';
-import { canReplay, Replayer } from '../../../traces/whatIf/replayer.ts';
-import { hasWorkflow } from '../../../traces/workflow/trees.ts';
+import type { TraceSummary } from '../../../extras/traces/analysis/summary.ts';
+import { PRICE_KEYS, type Price } from '../../../extras/traces/analysis/cost.ts';
+import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../extras/traces/groups/runs.ts';
+import { joinScoreTables, parseScoreTable, type ScoreTable } from '../../../extras/traces/groups/scores.ts';
+import type { Trace, TraceSet } from '../../../extras/traces/model.ts';
+import { asLabel, asNumber } from '../../../extras/traces/values.ts';
+import { listCaveats } from '../../../extras/traces/whatIf/caveats.ts';
+import { canReplay, Replayer } from '../../../extras/traces/whatIf/replayer.ts';
+import { hasWorkflow } from '../../../extras/traces/workflow/trees.ts';
 import { parseList, parseNumber } from '../arguments.ts';
 import { watchInterrupt } from '../interrupt.ts';
 import { printWarning } from '../text/messages.ts';
@@ -189,7 +189,7 @@ async function summarize(
   const traces = await readTraces(files, { agentKey });
   if (agentKey !== undefined) checkAgentKey(traces, agentKey);
   // The price table would slow the start of every other command.
-  const { summarizeTraces } = await import('../../../traces/analysis/summary.ts');
+  const { summarizeTraces } = await import('../../../extras/traces/analysis/summary.ts');
   const summary = summarizeTraces(traces, price?.get(ALL_MODELS), {
     modelPrices: price,
     groupBy,

@@ -1,8 +1,8 @@
 /** Decides whether `trace --predict` replays one run, and reads its changes. */
 import { show } from '../../../engine/contract/values.ts';
-import type { Trace } from '../../../traces/model.ts';
-import { MIN_RUNS } from '../../../traces/workflow/runs.ts';
-import { hasWorkflow } from '../../../traces/workflow/trees.ts';
+import type { Trace } from '../../../extras/traces/model.ts';
+import { MIN_RUNS } from '../../../extras/traces/workflow/runs.ts';
+import { hasWorkflow } from '../../../extras/traces/workflow/trees.ts';
 import type { ReplayChanges } from '../../package/replay.ts';
 
 type Settings = Readonly<Record<string, string | number>>;

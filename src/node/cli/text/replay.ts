@@ -1,6 +1,6 @@
-import { formatDuration } from '../../../traces/display.ts';
-import { formatSpread, ONE_RUN } from '../../../traces/whatIf/describe.ts';
-import type { Saving } from '../../../traces/whatIf/replayer.ts';
+import { formatDuration } from '../../../extras/traces/display.ts';
+import { formatSpread, ONE_RUN } from '../../../extras/traces/whatIf/describe.ts';
+import type { Saving } from '../../../extras/traces/whatIf/replayer.ts';
 import type { ReplayReport } from '../../package/replay.ts';
 import { abbreviate, formatColumns } from './columns.ts';
 

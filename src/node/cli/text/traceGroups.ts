@@ -1,14 +1,14 @@
 import { formatFixed } from '../../../engine/contract/format.ts';
-import type { TraceSummary } from '../../../traces/analysis/summary.ts';
-import { formatCost, formatInteger, formatKnownShare, UNKNOWN } from '../../../traces/display.ts';
+import type { TraceSummary } from '../../../extras/traces/analysis/summary.ts';
+import { formatCost, formatInteger, formatKnownShare, UNKNOWN } from '../../../extras/traces/display.ts';
 import {
   describeOutlier,
   describeScoreSource,
   formatGroupScore,
   formatMean,
   RESOURCE_FORMATS,
-} from '../../../traces/groups/format.ts';
-import { type GroupSummary, RESOURCES } from '../../../traces/groups/report.ts';
+} from '../../../extras/traces/groups/format.ts';
+import { type GroupSummary, RESOURCES } from '../../../extras/traces/groups/report.ts';
 import { abbreviate, formatColumns } from './columns.ts';
 
 const MAX_GROUPS = 50;

@@ -1,15 +1,15 @@
 /** The text that `murmuration trace` prints: tables of agents and of traces, and where the costs come from. */
-import type { TraceSummary } from '../../../traces/analysis/summary.ts';
+import type { TraceSummary } from '../../../extras/traces/analysis/summary.ts';
 import {
   atLeast,
   formatDuration,
   formatInteger,
   formatKnownCost,
   formatKnownShare,
-} from '../../../traces/display.ts';
-import { formatLabels } from '../../../traces/formats.ts';
-import { hasCalls } from '../../../traces/groups/runs.ts';
-import { addKnown } from '../../../traces/usage.ts';
+} from '../../../extras/traces/display.ts';
+import { formatLabels } from '../../../extras/traces/formats.ts';
+import { hasCalls } from '../../../extras/traces/groups/runs.ts';
+import { addKnown } from '../../../extras/traces/usage.ts';
 import { formatTraceGroups } from './traceGroups.ts';
 import { abbreviate, formatColumns } from './columns.ts';
 

@@ -1,12 +1,12 @@
 import { formatQuantity } from '../../../engine/contract/format.ts';
 import type { Bounded } from '../../../analysis/statistics/regression.ts';
-import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../../traces/display.ts';
+import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../../../extras/traces/display.ts';
 import {
   describePilot,
   describeServer,
   LIMITS_OF_PREDICTION,
   listLawColumns,
-} from '../../../traces/workflow/describe.ts';
+} from '../../../extras/traces/workflow/describe.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { formatColumns } from './columns.ts';
 

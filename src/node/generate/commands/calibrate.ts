@@ -4,17 +4,17 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { errorText } from '../../../engine/contract/values.ts';
-import { fitConstants, measureSurface } from '../../../evidence/paper/fit.ts';
-import paper from '../../../evidence/paper/paper-2512.08296.json';
-import type { Rates } from '../../../evidence/paper/rates.ts';
-import { createRegressionReport, predictTeamRates } from '../../../evidence/paper/regressionReport.ts';
-import { validate } from '../../../evidence/paper/validate.ts';
-import { runDesign } from '../../../evidence/paper/runDesign.ts';
+import { fitConstants, measureSurface } from '../../../extras/evidence/paper/fit.ts';
+import paper from '../../../extras/evidence/paper/paper-2512.08296.json';
+import type { Rates } from '../../../extras/evidence/paper/rates.ts';
+import { createRegressionReport, predictTeamRates } from '../../../extras/evidence/paper/regressionReport.ts';
+import { validate } from '../../../extras/evidence/paper/validate.ts';
+import { runDesign } from '../../../extras/evidence/paper/runDesign.ts';
 import { designScenario } from '../../../content/advisor/teamScenario.ts';
 import { designIds, BENCHMARK_RUNS, type Score } from '../../../content/questions/architecture/comparison.ts';
 import { type Benchmark, benchmarks } from '../../../content/questions/architecture/paper.ts';
 
-const CONSTANTS_FILE = 'src/evidence/paper/constants.json';
+const CONSTANTS_FILE = 'src/extras/evidence/paper/constants.json';
 const RESULTS_FILE = 'src/content/questions/architecture/results.json';
 
 const HELP = `Compares the team model with arXiv:2512.08296.

@@ -1,7 +1,7 @@
 /** Converts an OTLP protobuf export request to its OTLP/JSON form. Field numbers are those of opentelemetry-proto. */
 import { PbfReader, PbfWriter } from 'pbf';
 import { MAX_JSON_DEPTH } from '../../../input/traceLimits.ts';
-import type { JsonObject } from '../../../traces/values.ts';
+import type { JsonObject } from '../../../extras/traces/values.ts';
 
 export type Signal = 'traces' | 'logs';
 

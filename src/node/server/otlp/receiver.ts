@@ -1,6 +1,6 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import { LIVE_PATH } from '../../../traces/live.ts';
-import { asLabel } from '../../../traces/values.ts';
+import { LIVE_PATH } from '../../../extras/traces/live.ts';
+import { asLabel } from '../../../extras/traces/values.ts';
 import { headers } from '../headers.mjs';
 import { serve } from '../serve.mjs';
 import { LiveFeed } from './feed.ts';

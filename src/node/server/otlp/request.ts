@@ -1,8 +1,8 @@
 import type { IncomingMessage } from 'node:http';
 import { gunzipSync } from 'node:zlib';
 import { decodeBytes } from '../../../input/encoding.ts';
-import { scanValue } from '../../../traces/scanJson.ts';
-import { isObject, type JsonObject } from '../../../traces/values.ts';
+import { scanValue } from '../../../extras/traces/scanJson.ts';
+import { isObject, type JsonObject } from '../../../extras/traces/values.ts';
 import { MAX_RETAINED_SPANS, type Batch } from './feed.ts';
 import { decodeRequest, type Signal } from './protobuf.ts';
 import { type Validated, validateRequest } from './validate.ts';

@@ -1,8 +1,8 @@
 /** Removes the items of an export request that cannot be used, so that the rest is not lost with them. */
-import { normalizeId } from '../../../traces/readers/attributes/otel.ts';
-import { scopeSpans } from '../../../traces/readers/spans/otlp.ts';
-import { genAiEventName } from '../../../traces/readers/spans/otlpEvents.ts';
-import { asObjects, type JsonObject } from '../../../traces/values.ts';
+import { normalizeId } from '../../../extras/traces/readers/attributes/otel.ts';
+import { scopeSpans } from '../../../extras/traces/readers/spans/otlp.ts';
+import { genAiEventName } from '../../../extras/traces/readers/spans/otlpEvents.ts';
+import { asObjects, type JsonObject } from '../../../extras/traces/values.ts';
 import type { Signal } from './protobuf.ts';
 
 export interface Validated {

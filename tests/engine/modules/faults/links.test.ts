@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { defineProtocol } from '../../../../src/engine/contract/protocol.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
 
 const SECONDS = 2000;
 const TICK_SECONDS = 0.25;

@@ -5,7 +5,7 @@ import { faults } from '../../../../src/engine/modules/faults/index.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
 import { openTeam, runToEnd } from '../../../helpers/teams.ts';
 
 const openWithFault = (fault: object, overrides: object = {}) =>

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { rlState } from '../../../../src/evidence/experiments/learning/runs.ts';
+import { rlState } from '../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { expectBinomial, expectClose } from '../../../helpers/layers.ts';
 import { commonPayoffGame, policyView, train } from './helpers.ts';
 

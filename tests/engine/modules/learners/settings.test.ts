@@ -5,7 +5,7 @@ import type { Scenario } from '../../../../src/engine/contract/scenario.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
 import type { QTable } from '../../../../src/engine/modules/learners/shared/qTable.ts';
-import { learnerMemory } from '../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { policyView, rlScenario, train } from './helpers.ts';
 
 function measure(

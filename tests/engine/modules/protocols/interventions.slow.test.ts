@@ -9,7 +9,7 @@ import {
 } from '../../../../src/engine/modules/protocols/byzantine/benOr/state.ts';
 import type { SwimState } from '../../../../src/engine/modules/protocols/membership/swim/state.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
 
 const crash = (time: number, agent: number): Command => ({ time, do: 'crash', agent });
 const restart = (time: number, agent: number): Command => ({ time, do: 'restart', agent });

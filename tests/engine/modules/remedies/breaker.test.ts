@@ -4,7 +4,7 @@ import { defineProtocol } from '../../../../src/engine/contract/protocol.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import { Chance } from '../../../../src/engine/math/chance.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
 import { sampleBackoff } from '../../../../src/engine/modules/remedies/shared/backoff.ts';
 import {
   createCircuit,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
-import { runCorruptedStream, type StreamState } from '../../../../src/evidence/cases/streamed.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
+import { runCorruptedStream, type StreamState } from '../../../../src/extras/evidence/cases/streamed.ts';
 
 const COUNT = 1000;
 const BYTES = 100;

@@ -4,7 +4,7 @@ import { defineProtocol } from '../../../../src/engine/contract/protocol.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../src/engine/open.ts';
-import { layerState } from '../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../src/extras/evidence/layerState.ts';
 
 const scenario = (protocol: string, environment: object, loss: number, remedies?: object[]) => ({
   version: 1,

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { Chance } from '../../../../src/engine/math/chance.ts';
-import { minCostAssignment } from '../../../../src/evidence/theory/assignment.ts';
+import { minCostAssignment } from '../../../../src/extras/evidence/theory/assignment.ts';
 import { criticalPath, totalWork } from '../../../helpers/theory/taskGraph.ts';
-import { listSchedule } from '../../../../src/evidence/theory/listSchedule.ts';
+import { listSchedule } from '../../../../src/extras/evidence/theory/listSchedule.ts';
 import { shapes } from '../../../../src/engine/modules/tasks/shapes.ts';
 
 const step = (needs: number[], overrides = {}) => ({

@@ -1,20 +1,23 @@
 import { describe, expect, it } from 'vitest';
 import { Chance } from '../../../../src/engine/math/chance.ts';
 import { edgeCount } from '../../../../src/engine/contract/graph.ts';
-import { meanClustering } from '../../../../src/evidence/theory/graphs/clustering.ts';
+import { meanClustering } from '../../../../src/extras/evidence/theory/graphs/clustering.ts';
 import { isConnected } from '../../../../src/engine/math/graphs/components.ts';
-import { giantFraction } from '../../../../src/evidence/theory/graphs/giant.ts';
-import { degreeShare } from '../../../../src/evidence/theory/graphs/degrees.ts';
-import { pathLengths } from '../../../../src/evidence/theory/graphs/paths.ts';
-import { powerLawExponent } from '../../../../src/evidence/theory/graphs/powerLaw.ts';
-import { criticalShare, removeAgents } from '../../../../src/evidence/theory/graphs/removal.ts';
+import { giantFraction } from '../../../../src/extras/evidence/theory/graphs/giant.ts';
+import { degreeShare } from '../../../../src/extras/evidence/theory/graphs/degrees.ts';
+import { pathLengths } from '../../../../src/extras/evidence/theory/graphs/paths.ts';
+import { powerLawExponent } from '../../../../src/extras/evidence/theory/graphs/powerLaw.ts';
+import { criticalShare, removeAgents } from '../../../../src/extras/evidence/theory/graphs/removal.ts';
 import {
   algebraicConnectivity,
   secondLargestEigenvalue,
   secondLargestModulus,
   spectralRadius,
-} from '../../../../src/evidence/theory/graphs/spectrum.ts';
-import { maximumDegreeWeights, metropolisWeights } from '../../../../src/evidence/theory/graphs/weights.ts';
+} from '../../../../src/extras/evidence/theory/graphs/spectrum.ts';
+import {
+  maximumDegreeWeights,
+  metropolisWeights,
+} from '../../../../src/extras/evidence/theory/graphs/weights.ts';
 import { buildGraph, meanOverSeeds } from './helpers.ts';
 import { pairwiseAveragingFactor, predictCriticalShare } from '../../../helpers/graphPredictions.ts';
 

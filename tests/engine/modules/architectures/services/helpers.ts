@@ -4,7 +4,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { DeploymentState } from '../../../../../src/engine/modules/architectures/services/state.ts';
 import type { RequestState } from '../../../../../src/engine/modules/environments/workloads/requests/metrics.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Settings = Record<string, unknown>;
 

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { meanQueueWait } from '../../../../../src/evidence/theory/erlang.ts';
+import { meanQueueWait } from '../../../../../src/extras/evidence/theory/erlang.ts';
 import { pollaczekKhinchine } from '../../../../helpers/theory/pollaczekKhinchine.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
 import { run } from './helpers.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { openTeam, runToEnd } from '../../../../helpers/teams.ts';
-import { juryCorrect } from '../../../../../src/evidence/theory/jury.ts';
+import { juryCorrect } from '../../../../../src/extras/evidence/theory/jury.ts';
 
 const TASKS = 2000;
 const ACCURACY = 0.7;

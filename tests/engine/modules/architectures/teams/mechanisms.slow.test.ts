@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/engine/contract/results.ts';
 import { record } from '../../../../../src/engine/open.ts';
 import { successProbability, meanErrorRate } from '../../../../../src/engine/modules/tasks/success.ts';
-import { withTasks } from '../../../../../src/evidence/paper/runTasks.ts';
+import { withTasks } from '../../../../../src/extras/evidence/paper/runTasks.ts';
 import { architectureScenario } from '../../../../../src/content/advisor/teamScenario.ts';
 import { type ArchitectureId, benchmarks } from '../../../../../src/content/questions/architecture/paper.ts';
 import { openTeam, runToEnd } from '../../../../helpers/teams.ts';

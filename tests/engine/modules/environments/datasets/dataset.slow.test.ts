@@ -7,7 +7,7 @@ import { Chance } from '../../../../../src/engine/math/chance.ts';
 import type { Training } from '../../../../../src/engine/contract/training.ts';
 import { bindTraining } from '../../../../../src/engine/kernel/host/bindTraining.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { atOnce } from '../../../../../src/engine/contract/resumable.ts';
 
 const AGENTS = 6;

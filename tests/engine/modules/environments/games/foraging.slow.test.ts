@@ -14,7 +14,7 @@ import {
 } from '../../../../../src/engine/modules/environments/games/foraging/observation.ts';
 import type { ForagingState } from '../../../../../src/engine/modules/environments/games/foraging/index.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 const size = 5;
 const at = (x: number, y: number): number => y * size + x;

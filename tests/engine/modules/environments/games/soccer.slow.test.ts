@@ -12,7 +12,7 @@ import {
   STATE_COUNT,
 } from '../../../../../src/engine/modules/environments/games/soccer/rules.ts';
 import { solveZeroSum } from '../../../../../src/engine/modules/learners/games/zeroSum.ts';
-import { evaluateAgainstBestResponse } from '../../../../../src/evidence/theory/soccerBestResponse.ts';
+import { evaluateAgainstBestResponse } from '../../../../../src/extras/evidence/theory/soccerBestResponse.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 
 const [NORTH, EAST, , WEST, STAND] = [0, 1, 2, 3, 4];

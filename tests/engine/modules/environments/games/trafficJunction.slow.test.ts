@@ -11,8 +11,8 @@ import {
 import type { JunctionState } from '../../../../../src/engine/modules/environments/games/trafficJunction/index.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 const SIZE = 14;
 const paths = pathsFor(SIZE);

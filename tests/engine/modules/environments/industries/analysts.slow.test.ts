@@ -2,10 +2,10 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
 import { cascadeProbabilities } from '../../../../helpers/theory/cascade.ts';
 import type { AnalystsState } from '../../../../../src/engine/modules/environments/industries/analysts/state.ts';
-import { juryCorrect } from '../../../../../src/evidence/theory/jury.ts';
+import { juryCorrect } from '../../../../../src/extras/evidence/theory/jury.ts';
 import { expectedSquaredError } from '../../../../helpers/theory/opinions.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Values = Record<string, string | number | boolean>;
 

@@ -3,7 +3,7 @@ import { openWorld } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
 import type { FraudReviewState } from '../../../../../src/engine/modules/environments/industries/fraudReview/state.ts';
 import { renegingProbability } from '../../../../helpers/theory/reneging.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
 
 type Values = Record<string, string | number>;

@@ -8,7 +8,7 @@ import { planByAnnealing } from '../../../../../src/engine/modules/environments/
 import { Chance } from '../../../../../src/engine/math/chance.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { parseScenario } from '../../../../../src/engine/scenario/parse.ts';
 import { scheduleByRule, makespanLowerBound } from '../../../../../src/engine/modules/tasks/jobShop.ts';
 

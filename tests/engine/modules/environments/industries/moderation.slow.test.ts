@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/engine/modules/environments/industries/moderation/state.ts';
 import type { Values as ModerationValues } from '../../../../../src/engine/modules/environments/industries/moderation/params.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
 
 type Values = Record<string, string | number | boolean>;

@@ -1,14 +1,14 @@
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
-import { priorityWaits } from '../../../../../src/evidence/theory/priorityWaits.ts';
+import { priorityWaits } from '../../../../../src/extras/evidence/theory/priorityWaits.ts';
 import {
   givenCases,
   logLikelihoodRatio,
 } from '../../../../../src/engine/modules/environments/industries/triage/cases.ts';
 import type { TriageState } from '../../../../../src/engine/modules/environments/industries/triage/state.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { atOnce } from '../../../../../src/engine/contract/resumable.ts';
 
 type Values = Scenario['environment'];

@@ -1,11 +1,11 @@
 import type { FullName } from '../../../../../src/engine/contract/metric.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
-import { exp3Gamma, exp3RegretBound } from '../../../../../src/evidence/theory/bandits.ts';
+import { exp3Gamma, exp3RegretBound } from '../../../../../src/extras/evidence/theory/bandits.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import type { BanditState } from '../../../../../src/engine/modules/environments/rl/bandit/index.ts';
 
 const createWorld = (environment: object, learner: object, agents = 50, seed = 9): World =>

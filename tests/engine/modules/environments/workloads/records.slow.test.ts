@@ -8,7 +8,7 @@ import {
   type State,
 } from '../../../../../src/engine/modules/environments/workloads/records/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 function recordsWorld(
   environment: Record<string, unknown>,

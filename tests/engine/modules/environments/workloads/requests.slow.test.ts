@@ -8,7 +8,7 @@ import {
 } from '../../../../../src/engine/modules/environments/workloads/requests/percentiles.ts';
 import type { RequestState } from '../../../../../src/engine/modules/environments/workloads/requests/metrics.ts';
 import { Chance } from '../../../../../src/engine/math/chance.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 
 const requestScenario = (

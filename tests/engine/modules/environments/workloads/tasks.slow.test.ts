@@ -1,7 +1,7 @@
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { describe, expect, it } from 'vitest';
 import type { TasksState } from '../../../../../src/engine/modules/environments/workloads/tasks/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { metricValues, verdictOf } from '../../../../../src/engine/kernel/outcome.ts';
 import { type Complexity, measureComplexity } from '../../../../../src/engine/modules/tasks/complexity.ts';
 import { shapes } from '../../../../../src/engine/modules/tasks/shapes.ts';

@@ -6,8 +6,8 @@ import {
   explorationBonus,
 } from '../../../../../src/engine/modules/learners/bandits/coopUcb.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { rlScenario } from '../helpers.ts';
 
 const createWorld = (overrides: object, learner: object = {}): World =>

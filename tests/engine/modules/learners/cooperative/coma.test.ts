@@ -10,7 +10,7 @@ import {
   removeKey,
   valueIndex,
 } from '../../../../../src/engine/modules/learners/cooperative/coma/critic.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { commonPayoffGame, train } from '../helpers.ts';
 
 describe('the COMA critic', () => {

@@ -4,7 +4,7 @@ import {
   type LenientQMemory,
   negativeUpdateProbability,
 } from '../../../../../src/engine/modules/learners/cooperative/lenientQ.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { train } from '../helpers.ts';
 
 function trainLenient(environment: object, learner: object, agents: number, seconds: number) {

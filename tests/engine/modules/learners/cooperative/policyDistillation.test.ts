@@ -3,7 +3,10 @@ import {
   distill,
   type DistillationMemory,
 } from '../../../../../src/engine/modules/learners/cooperative/policyDistillation.ts';
-import { episodeReturns, learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import {
+  episodeReturns,
+  learnerMemory,
+} from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { train } from '../helpers.ts';
 
 describe('policy distillation', () => {

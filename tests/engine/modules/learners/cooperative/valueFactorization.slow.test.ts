@@ -15,8 +15,11 @@ import {
   forward,
 } from '../../../../../src/engine/modules/learners/cooperative/qmix/mixer.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
-import { episodeReturns, learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { additiveProjection } from '../../../../../src/evidence/theory/additiveValues.ts';
+import {
+  episodeReturns,
+  learnerMemory,
+} from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import { additiveProjection } from '../../../../../src/extras/evidence/theory/additiveValues.ts';
 import { openCheckedWorld } from '../../../../../src/analysis/conformance/worlds.ts';
 import { commonPayoffGame, rlScenario, train } from '../helpers.ts';
 

@@ -3,7 +3,7 @@ import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { ModelState } from '../../../../../src/engine/modules/learners/federated/shared/models.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 /** By default, four agents with the quadratic objectives of the evidence cases. */
 export const federatedWorld = (learner: object, overrides: object = {}): World =>

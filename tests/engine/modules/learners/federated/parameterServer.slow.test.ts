@@ -1,6 +1,6 @@
 import { describe, expect, it, test } from 'vitest';
 import type { ParameterServerState } from '../../../../../src/engine/modules/learners/federated/parameterServer/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { federatedWorld, metricAt, modelState } from './helpers.ts';
 
 const modes = ['together', 'bounded', 'asynchronous'] as const;

@@ -3,7 +3,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { GradientPlayMemory } from '../../../../../src/engine/modules/learners/games/gradientPlay.ts';
 import type { MinimaxQMemory } from '../../../../../src/engine/modules/learners/games/minimaxQ.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { rlScenario } from '../helpers.ts';
 
 const createWorld = (environment: object, learner: object): World =>

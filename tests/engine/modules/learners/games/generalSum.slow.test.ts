@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { chooseEquilibrium, equilibria } from '../../../../../src/engine/modules/learners/games/bimatrix.ts';
 import type { FictitiousPlayMemory } from '../../../../../src/engine/modules/learners/games/fictitiousPlay.ts';
 import type { WolfPhcMemory } from '../../../../../src/engine/modules/learners/games/wolfPhc.ts';
-import { learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { policyView, train } from '../helpers.ts';
 
 describe('equilibria of 2 × 2 games', () => {

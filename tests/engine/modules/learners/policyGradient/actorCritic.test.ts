@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { ActorCriticMemory } from '../../../../../src/engine/modules/learners/policyGradient/actorCritic.ts';
-import { learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { train } from '../helpers.ts';
 
 it('actor–critic learns to prefer the best arm', () => {

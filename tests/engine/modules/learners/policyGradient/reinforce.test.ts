@@ -4,7 +4,7 @@ import {
   softmaxScore,
 } from '../../../../../src/engine/modules/learners/policyGradient/reinforce.ts';
 import { softmax } from '../../../../../src/engine/modules/learners/shared/actionSelection.ts';
-import { learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { train } from '../helpers.ts';
 
 describe('REINFORCE', () => {

@@ -7,7 +7,7 @@ import type { Exp3Memory } from '../../../../../src/engine/modules/learners/band
 import { learners } from '../../../../../src/engine/modules/learners/index.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { fingerprint, openCheckedWorld } from '../../../../../src/analysis/conformance/worlds.ts';
 import { policyView, rlScenario } from '../helpers.ts';
 

@@ -3,7 +3,7 @@ import type { Command } from '../../../../../src/engine/contract/command.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { rlScenario } from '../helpers.ts';
 
 const maze = { id: 'grid-world', board: 'maze' };

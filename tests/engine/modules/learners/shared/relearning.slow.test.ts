@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { MatrixGameState } from '../../../../../src/engine/modules/environments/games/matrixGame/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { episodeReturns, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { episodeReturns, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { commonPayoffGame, rlScenario } from '../helpers.ts';
 
 const createWorld = (environment: object, learner: object, agents = 20): World =>

@@ -4,7 +4,7 @@ import { save } from '../../../../../src/engine/kernel/snapshot.ts';
 import { environments } from '../../../../../src/engine/modules/environments/index.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { sampled } from '../../../../helpers/sample.ts';
 import {
   fingerprint,

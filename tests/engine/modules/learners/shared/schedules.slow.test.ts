@@ -3,7 +3,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
 import { type Schedule, scheduledValue } from '../../../../../src/engine/modules/learners/shared/schedule.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { rlScenario } from '../helpers.ts';
 
 const options = { initial: 0.8, min: 0.05, horizon: 100, factor: 0.99 };

@@ -12,7 +12,7 @@ import {
   episodeReturns,
   learnerMemory,
   rlState,
-} from '../../../../../src/evidence/experiments/learning/runs.ts';
+} from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { openCheckedWorld } from '../../../../../src/analysis/conformance/worlds.ts';
 import { rlScenario } from '../helpers.ts';
 

@@ -3,7 +3,7 @@ import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { learnerMemory, rlState } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory, rlState } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { rlScenario } from '../helpers.ts';
 
 const qValues = (world: World): number[] => [...learnerMemory<QTable>(world).q];

@@ -12,7 +12,7 @@ import {
 } from '../../../../../src/engine/modules/learners/cooperative/qmix/index.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';
 import { openWorld, partsOf } from '../../../../../src/engine/open.ts';
-import { learnerMemory } from '../../../../../src/evidence/experiments/learning/runs.ts';
+import { learnerMemory } from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import { policyView, rlScenario, train } from '../helpers.ts';
 
 const STEP_LIMIT = 3;

@@ -9,8 +9,11 @@ import {
   episodeReturns,
   learnerMemory,
   rlState,
-} from '../../../../../src/evidence/experiments/learning/runs.ts';
-import { OPTIMAL_RIGHT_PROBABILITY, corridorReturn } from '../../../../../src/evidence/theory/corridor.ts';
+} from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
+import {
+  OPTIMAL_RIGHT_PROBABILITY,
+  corridorReturn,
+} from '../../../../../src/extras/evidence/theory/corridor.ts';
 import { rlScenario } from '../helpers.ts';
 
 const createWorld = (environment: object, learner: object, agents = 1): World =>

@@ -10,13 +10,13 @@ import {
   episodeReturns,
   learnerMemory,
   rlState,
-} from '../../../../../src/evidence/experiments/learning/runs.ts';
+} from '../../../../../src/extras/evidence/experiments/learning/runs.ts';
 import {
   actionValue,
   greedySteps,
   gridProcess,
   optimalValues,
-} from '../../../../../src/evidence/theory/valueIteration.ts';
+} from '../../../../../src/extras/evidence/theory/valueIteration.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
 import { rlScenario } from '../helpers.ts';
 

@@ -7,7 +7,7 @@ import type { LinearConsensusState } from '../../../../../src/engine/modules/pro
 import type { PairwiseAveragingState } from '../../../../../src/engine/modules/protocols/aggregation/pairwiseAveraging.ts';
 import type { PushSumState } from '../../../../../src/engine/modules/protocols/aggregation/pushSum.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { protocolVerdict } from '../helpers.ts';
 
 type Fields = Record<string, unknown>;

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { metricValues, verdictOf } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { State } from '../../../../../src/engine/modules/protocols/byzantine/benOr/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { byzantineFaults, createWorld } from './helpers.ts';
 
 const facts = { id: 'facts', limit: 1 };

@@ -5,7 +5,7 @@ import {
   thresholds,
 } from '../../../../../src/engine/modules/protocols/byzantine/brachaBroadcast/state.ts';
 import { maxFaulty } from '../../../../../src/engine/modules/protocols/byzantine/shared/quorums.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { worldWith } from '../helpers.ts';
 import fc from 'fast-check';
 

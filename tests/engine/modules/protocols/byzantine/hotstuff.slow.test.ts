@@ -4,7 +4,7 @@ import { REPLY, REQUEST } from '../../../../../src/engine/modules/protocols/byza
 import { standardRules } from '../../../../../src/engine/modules/protocols/byzantine/hotstuff/rules.ts';
 import type { State } from '../../../../../src/engine/modules/protocols/byzantine/hotstuff/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { byzantineFaults, createWorld } from './helpers.ts';
 
 const constantLatency = { network: { id: 'constant', meanSeconds: 0.1 } };

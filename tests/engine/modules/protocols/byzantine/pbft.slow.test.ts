@@ -5,7 +5,7 @@ import { metricValues, verdictOf } from '../../../../../src/engine/kernel/outcom
 import type { State } from '../../../../../src/engine/modules/protocols/byzantine/pbft/state.ts';
 import { mixDigest } from '../../../../../src/engine/modules/protocols/byzantine/shared/requests.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { byzantineFaults, createWorld } from './helpers.ts';
 
 const pbft = { id: 'pbft' };

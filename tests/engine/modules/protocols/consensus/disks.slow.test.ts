@@ -4,7 +4,7 @@ import { load, save } from '../../../../../src/engine/kernel/snapshot.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { historyAt } from '../../../../../src/engine/modules/protocols/shared/replicatedLog/history.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { fingerprint } from '../../../../../src/analysis/conformance/worlds.ts';
 import { findLeaders, formatLog, getServers, raftWorld } from './raftWorld.ts';
 import type { State as PaxosState } from '../../../../../src/engine/modules/protocols/consensus/paxos/state.ts';

@@ -4,7 +4,7 @@ import { load, save } from '../../../../../src/engine/kernel/snapshot.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { LEADER, type State } from '../../../../../src/engine/modules/protocols/consensus/paxos/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { sampled, trialCount } from '../../../../helpers/sample.ts';
 import { fingerprint } from '../../../../../src/analysis/conformance/worlds.ts';
 import { paxosMutants, rarePaxosMutant } from '../../../../tools/swarm/mutants/paxos.ts';

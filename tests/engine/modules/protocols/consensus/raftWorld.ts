@@ -7,7 +7,7 @@ import {
   type State,
 } from '../../../../../src/engine/modules/protocols/consensus/raft/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 interface ClusterOptions {
   servers?: number;

@@ -5,7 +5,7 @@ import type { FactsState } from '../../../../../src/engine/modules/environments/
 import { gossip } from '../../../../../src/engine/modules/protocols/dissemination/gossip/index.ts';
 import type { GossipState } from '../../../../../src/engine/modules/protocols/dissemination/gossip/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { fingerprint } from '../../../../../src/analysis/conformance/worlds.ts';
 
 const optimized = gossip as unknown as Protocol;

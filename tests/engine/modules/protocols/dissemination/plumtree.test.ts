@@ -8,7 +8,7 @@ import {
   countEagerPeers,
   type PlumtreeState,
 } from '../../../../../src/engine/modules/protocols/dissemination/plumtree/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { worldWith } from '../helpers.ts';
 
 describe('Plumtree', () => {

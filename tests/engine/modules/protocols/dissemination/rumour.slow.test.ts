@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { RumourState } from '../../../../../src/engine/modules/protocols/dissemination/rumour/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { residue } from '../../../../helpers/theory/residue.ts';
 import { trialCount } from '../../../../helpers/sample.ts';
 import { channelCategory, protocolVerdict, worldWith } from '../helpers.ts';

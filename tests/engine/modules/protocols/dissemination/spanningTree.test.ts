@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TreeState } from '../../../../../src/engine/modules/protocols/dissemination/spanningTree/state.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { runUntilFullCoverage, worldWith } from '../helpers.ts';
 
 const regularGraph = { id: 'random-regular', degree: 6 };

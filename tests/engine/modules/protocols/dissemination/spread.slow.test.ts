@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import type { Choice } from '../../../../../src/engine/contract/scenario.ts';
 import type { GossipState } from '../../../../../src/engine/modules/protocols/dissemination/gossip/state.ts';
 import type { BitArray, SeenSet } from '../../../../../src/engine/modules/protocols/shared/seenSet.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { countInFlight } from '../../../../../src/analysis/conformance/worlds.ts';
 import { runUntilFullCoverage, worldWith } from '../helpers.ts';
 

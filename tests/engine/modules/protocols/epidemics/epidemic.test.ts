@@ -6,7 +6,7 @@ import {
   REMOVED,
 } from '../../../../../src/engine/modules/protocols/epidemics/compartments.ts';
 import { hasVerdict } from '../../../../../src/engine/kernel/outcome.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { worldWith } from '../helpers.ts';
 
 const countAgentsIn = (compartments: Uint8Array, wanted: number): number =>

@@ -13,7 +13,7 @@ import {
 import type { Values } from '../../../../../src/engine/modules/protocols/membership/phiAccrual/params.ts';
 import { deviationsAt, phi } from '../../../../../src/engine/modules/protocols/membership/phiAccrual/phi.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Fields = Record<string, unknown>;
 const createScenario = (protocol: Fields, overrides: Fields = {}): Fields => ({

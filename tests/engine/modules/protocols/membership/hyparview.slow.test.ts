@@ -4,7 +4,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { measureOverlay } from '../../../../../src/engine/modules/protocols/membership/hyparview/metrics.ts';
 import type { HyParViewState } from '../../../../../src/engine/modules/protocols/membership/hyparview/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Fields = Record<string, unknown>;
 const createScenario = (overrides: Fields = {}, protocol: Fields = {}): Fields => ({

@@ -12,7 +12,7 @@ import {
   type SwimState,
 } from '../../../../../src/engine/modules/protocols/membership/swim/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { protocolVerdict } from '../helpers.ts';
 
 type Fields = Record<string, unknown>;

@@ -5,7 +5,7 @@ import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { RoundState } from '../../../../../src/engine/modules/protocols/shared/averaging/roundState.ts';
 import type { PairwiseState } from '../../../../../src/engine/modules/protocols/shared/pairwise/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Fields = Record<string, unknown>;
 const createWorld = (protocol: Fields, seed: number, overrides: Fields = {}): World =>

@@ -3,7 +3,7 @@ import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { PollState } from '../../../../../src/engine/modules/protocols/opinions/polling/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Fields = Record<string, unknown>;
 const createWorld = (protocol: Fields, seed: number, overrides: Fields = {}): World =>

@@ -7,8 +7,8 @@ import { scenes } from '../../../../../src/engine/modules/protocols/replication/
 import type { Values } from '../../../../../src/engine/modules/protocols/replication/crdt/params.ts';
 import type { CrdtState } from '../../../../../src/engine/modules/protocols/replication/crdt/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { createRandomReplicas } from '../../../../../src/evidence/cases/crdt.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { createRandomReplicas } from '../../../../../src/extras/evidence/cases/crdt.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { worldWith } from '../helpers.ts';
 
 const kinds = Object.entries(dataTypes);

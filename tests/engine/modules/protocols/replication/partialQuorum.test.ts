@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
 import type { QuorumState } from '../../../../../src/engine/modules/protocols/replication/partialQuorum/state.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
-import { layerState } from '../../../../../src/evidence/layerState.ts';
+import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 
 type Fields = Record<string, unknown>;
 const createWorld = (protocol: Fields, overrides: Fields = {}): World =>

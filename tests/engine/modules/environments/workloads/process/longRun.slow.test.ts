@@ -13,7 +13,7 @@ import {
   exactThroughput,
   isExact,
 } from '../../../../../../src/engine/modules/environments/workloads/process/formula.ts';
-import { upperBound } from '../../../../../../src/findings/yourSystem/limits.ts';
+import { upperBound } from '../../../../../../src/extras/yourSystem/limits.ts';
 import { trialCount } from '../../../../../helpers/sample.ts';
 import { processOf, run } from './helpers.ts';
 

@@ -1,0 +1,38 @@
+import type { ReactNode } from 'react';
+import { MenuItem } from '../../../app/common/MenuItems.tsx';
+import { ViewMenuItems } from '../../../app/common/ViewMenuItems.tsx';
+import { useController } from '../../../app/playground/context.ts';
+import { AddMeasuredData } from '../../../app/playground/scaling/MeasuredControls.tsx';
+import { ProcessCurve } from './ProcessCurve.tsx';
+import { ProcessHeadline } from './ProcessHeadline.tsx';
+import { useAnswer } from './useProcess.ts';
+import { WhatWouldHelp } from './WhatWouldHelp.tsx';
+import { useAllows } from '../../../app/playground/host.ts';
+
+/** The Scaling tab of a process: the Run tab's answer, with the curve in the picture's room. */
+export function ProcessScaling(): ReactNode {
+  const controller = useController();
+  const { sureness } = useAnswer();
+  return (
+    <div className="process-scaling">
+      {useAllows('document') && (
+        <ViewMenuItems>
+          <MenuItem
+            label="Vary another parameter"
+            help="Simulates the output against a step’s time or limit"
+            onSelect={() => controller.setView({ scaling: { against: 'environment.seconds1' } })}
+          />
+          <AddMeasuredData />
+        </ViewMenuItems>
+      )}
+      <div className="playground-finding">
+        <ProcessHeadline />
+      </div>
+      <ProcessCurve />
+      <div className="process-advice">
+        <WhatWouldHelp />
+        {sureness && <p className="muted">{sureness}</p>}
+      </div>
+    </div>
+  );
+}

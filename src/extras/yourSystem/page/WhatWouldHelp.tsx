@@ -1,0 +1,111 @@
+import type { ReactNode } from 'react';
+import type { System } from '../../../content/yourSystem/starts.ts';
+import { formatNumber } from '../../../engine/contract/format.ts';
+import { formatStepTime } from '../../../engine/contract/processText.ts';
+import type { Gain, Help } from '../help.ts';
+import { listLimits } from '../limits.ts';
+import type { MeasuredFit } from '../measured.ts';
+import { formatOutput, periodOfArrivals } from '../wording.ts';
+import { showError } from '../../../app/common/store/errors.ts';
+import { useController } from '../../../app/playground/context.ts';
+import { type ResultRow, ResultRows } from '../../../app/playground/why/ResultRows.tsx';
+import { MeasuredLink, useMeasuredOffer } from './MeasuredField.tsx';
+import { applyChange } from './store/editing.ts';
+import { useAnswer } from './useProcess.ts';
+import { useOffersAllControls } from '../../../app/playground/host.ts';
+
+const CAPTIONS: Record<Help['measure'], string> = {
+  output: 'How many more tasks would be finished.',
+  batchTime: 'How much sooner the batch would be done.',
+  taskTime: 'How much sooner a task would be done.',
+  pileGrowth: 'How much more slowly the pile would grow.',
+};
+
+/** Says what the percentages are of. */
+function describePresent(help: Help, { process, periodSeconds }: System): string {
+  const { measure, task, redoneShare, backlogPerHour = 0 } = help;
+  if (backlogPerHour > 0)
+    return `The backlog now grows by about ${formatOutput(backlogPerHour, 'task', periodOfArrivals(process.arrivalsPerHour, periodSeconds))}.`;
+  const redone = redoneShare ? ` ${Math.round(100 * redoneShare)}% of the work is redone.` : '';
+  if (!task) return CAPTIONS[measure] + redone;
+  const waiting = redone ? 0 : Math.round(100 * task.waitingShare);
+  return `A task now takes ${formatStepTime(task.seconds, 2)}${waiting > 0 ? `, ${waiting}% of it waiting` : ''}.${redone}`;
+}
+
+/** What stands in for the caption if the steps miss the measurements. `changeCount` is undefined until it is known. */
+function describeDoubt({ standsAlone }: MeasuredFit, changeCount?: number): string {
+  if (standsAlone)
+    return 'The starting steps do not match your measurements, so the answer leaves them out. Type your own steps to find out.';
+  return changeCount === 0
+    ? 'Something that these steps miss holds your agents back. Look for what they share, and add it as a limit.'
+    : 'By the steps alone, which miss something.';
+}
+
+function formatGain({ share }: Gain, measure?: Help['measure']): string {
+  if (share === undefined) return 'about the same';
+  const percent = Math.round(100 * share);
+  if (measure === 'output') return `${percent > 0 ? '+' : ''}${formatNumber(percent)}%`;
+  if (measure === 'pileGrowth' && share <= -1) return 'stops it';
+  const [less, more] = measure === 'pileGrowth' ? ['slower', 'faster'] : ['sooner', 'later'];
+  return `${formatNumber(Math.abs(percent))}% ${percent > 0 ? more : less}`;
+}
+
+/** Up to four changes with their gains. A click applies one. */
+export function WhatWouldHelp(): ReactNode {
+  const controller = useController();
+  const { help, finding, comparison, curve, stale, error } = useAnswer();
+  const canMeasure = useMeasuredOffer() !== undefined;
+  const isDoubted = comparison?.agrees === false;
+  // A lesson or an embed that offers only some controls shows the gains, but cannot apply them.
+  const canApply = useOffersAllControls();
+  const isStale = stale.includes('help');
+  const isTime = help !== undefined && help.measure !== 'output';
+  // The fix has a colour only where it has a line.
+  const fixLabel = curve?.hasFix ? finding?.fix?.label : undefined;
+  // The forecast answers that question from measurements.
+  const gains = (help?.gains ?? []).filter(
+    ({ change }) => !comparison?.forecast || change.label !== 'Twice the agents',
+  );
+  const caption = help && finding ? describePresent(help, finding) : !error && 'Measuring…';
+  const benefitOf = ({ share = 0 }: Gain): number => Math.max(0, isTime ? -share : share);
+  const longest = Math.max(1, ...gains.map(benefitOf));
+  const rows = gains.map(
+    (gain): ResultRow => ({
+      label: gain.change.label,
+      bar: gain.share === undefined ? undefined : [0, benefitOf(gain) / longest],
+      value: formatGain(gain, help?.measure),
+      tone: gain.change.label === fixLabel ? 'line' : undefined,
+    }),
+  );
+  const apply = (index: number): void => void applyChange(controller, gains[index].change).catch(showError);
+  const lacksLimit =
+    finding &&
+    !comparison &&
+    help?.redoneShare === undefined &&
+    !finding.diagnosis.cause &&
+    listLimits(finding.process, 1).length === 0;
+  return (
+    <section
+      className="process-help"
+      aria-label="What would help?"
+      data-time={isTime}
+      data-doubted={isDoubted}
+      aria-busy={isStale && !error}
+    >
+      <h2>What would help?</h2>
+      <p className="muted">{isDoubted ? describeDoubt(comparison, help && gains.length) : caption}</p>
+      <ResultRows rows={rows} isStale={isStale} onTry={canApply ? apply : undefined} />
+      {lacksLimit && (
+        <p>
+          This assumes that agents never get in each other’s way, as they do with merge conflicts.
+          {canMeasure && finding.work !== 'endless' && (
+            <>
+              {' '}
+              If yours gain less, <MeasuredLink>add what you measured</MeasuredLink>.
+            </>
+          )}
+        </p>
+      )}
+    </section>
+  );
+}
