@@ -3,7 +3,7 @@ import { defaultExample, examples } from '#examples';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { yourSystem } from '../../content/yourSystem/yourSystem.ts';
 import { splitFragment, YOUR_SYSTEM_LINK } from './fragment.ts';
-import { hashText } from './longTexts.ts';
+import { hashForKey } from './longTexts.ts';
 
 /** The URL fragment of an unchanged example, without the "#". */
 export const exampleLink = (id: string): string => `playground?example=${id}`;
@@ -76,7 +76,7 @@ export const originalOf = (document: PlaygroundDocument): PlaygroundDocument | u
  */
 export function versionOf({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
   const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
-  return hashText(JSON.stringify([label, scenario, commands, runs, view.check]));
+  return hashForKey(JSON.stringify([label, scenario, commands, runs, view.check]));
 }
 
 /** A document that names an example and has no display settings gets the example's. */

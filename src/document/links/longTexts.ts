@@ -21,7 +21,8 @@ export function isLongText(value: unknown): value is string {
 export const isTextReference = (value: unknown): value is string =>
   typeof value === 'string' && /^kept-\d+-\w+$/.test(value);
 
-export function hashText(text: string): string {
+/** A short key for a text, such as an example's version. Links and shipped results store it, so it must not change. */
+export function hashForKey(text: string): string {
   // FNV-1a, and a rotating sum that lets its high bits affect low ones.
   let hash = 0x811c9dc5 | 0;
   let sum = 0;
@@ -40,7 +41,7 @@ export function textReference(text: string): string {
     recentTexts.set(reference, text);
     return reference;
   }
-  const reference = `kept-${text.length}-${hashText(text)}`;
+  const reference = `kept-${text.length}-${hashForKey(text)}`;
   recentTexts.set(reference, text);
   for (const old of [...recentTexts.keys()].slice(0, -MAX_RECENT_TEXTS)) recentTexts.delete(old);
   return reference;

@@ -7,7 +7,7 @@ import { patchScenario } from '../../analysis/studies/patchScenario.ts';
 import { scaledValues } from '../../analysis/studies/scaling/scaledParameter.ts';
 import type { ByPath, Study } from '../../analysis/studies/study.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
-import { hashText, isLongText, textReference } from '../../document/links/longTexts.ts';
+import { hashForKey, isLongText, textReference } from '../../document/links/longTexts.ts';
 import { errorText, isObject } from '../../engine/contract/values.ts';
 
 /** Computed points are rounded as shipped ones are, so that the two are equal. */
@@ -63,7 +63,7 @@ function canonicalText(value: unknown): string {
 }
 
 /** A hash of everything that was asked for, so that a result for other settings is never used. */
-export const resultKey = (request: unknown): string => hashText(canonicalText(request));
+export const resultKey = (request: unknown): string => hashForKey(canonicalText(request));
 
 /** Whether a study has one design along at most one number, and each point's runs are independent of the others'. */
 function isCurve({ designs, vary, points, until, against, called }: Study): boolean {

@@ -13,7 +13,7 @@ import { type Runners, verifySolution } from '../../../src/app/lessons/results/s
 import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { includesResults } from '../../../src/app/lessons/store/handover.ts';
-import { hashText, identifyLesson } from '../../../src/app/lessons/store/identity.ts';
+import { hashLessonText, identifyLesson } from '../../../src/app/lessons/store/identity.ts';
 import { formerProgressKey, noProgress } from '../../../src/app/lessons/store/progress.ts';
 import {
   encodeResultFile,
@@ -118,8 +118,8 @@ describe('a student’s work', () => {
 
   it('was stored under the same key in every revision of the models', () => {
     const ids = [2, MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
-    expect(new Set(ids.map(formerProgressKey))).toEqual(new Set([hashText(ids[0])]));
-    expect(formerProgressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashText(ids[0]));
+    expect(new Set(ids.map(formerProgressKey))).toEqual(new Set([hashLessonText(ids[0])]));
+    expect(formerProgressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashLessonText(ids[0]));
   });
 
   it('is handed in with the revision under which it was solved', () => {

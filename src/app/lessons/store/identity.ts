@@ -13,7 +13,8 @@ export interface LessonIdentity {
   runs: string;
 }
 
-export function hashText(text: string): string {
+/** Progress and result files store this hash, so it must not change. */
+export function hashLessonText(text: string): string {
   let hash = 0;
   for (let index = 0; index < text.length; index++)
     hash = (Math.imul(hash, 31) + text.charCodeAt(index)) >>> 0;
@@ -21,7 +22,7 @@ export function hashText(text: string): string {
 }
 
 // Result files store these hashes, so the form of what is hashed must not change.
-const hashJson = (value: unknown): string => hashText(sortedJson(value));
+const hashJson = (value: unknown): string => hashLessonText(sortedJson(value));
 
 export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
 

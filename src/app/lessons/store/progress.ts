@@ -4,7 +4,7 @@ import { packJson, unpackJson } from '../../../document/links/packedJson.ts';
 import { originalId, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import type { CheckedAttempt } from './attempts.ts';
-import { hashText, type LessonIdentity } from './identity.ts';
+import { hashLessonText, type LessonIdentity } from './identity.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
 export const SKIPPED = -1;
@@ -47,5 +47,7 @@ export function formerProgressKey(id: string): string {
   if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
   const json = unpackJson(id.slice(PACKED_PREFIX.length));
   const isLater = isObject(json) && Number(json.models) > KEY_REVISION;
-  return hashText(isLater ? PACKED_PREFIX + packJson({ ...withoutDisplay(json), models: KEY_REVISION }) : id);
+  return hashLessonText(
+    isLater ? PACKED_PREFIX + packJson({ ...withoutDisplay(json), models: KEY_REVISION }) : id,
+  );
 }

@@ -30,7 +30,7 @@ export function requireBody(text: string): string {
 }
 
 /** FNV-1a. It is sent as the message's value, so that event digests cover the body. */
-function hashText(text: string): number {
+function hashMessageBody(text: string): number {
   let hash = 0x811c9dc5;
   for (let i = 0; i < text.length; i++) hash = Math.imul(hash ^ text.charCodeAt(i), 0x01000193);
   return hash >>> 0;
@@ -47,12 +47,12 @@ function send(
   const body = requireBody(effect.text);
   if (effect.kind === EFFECT.broadcast) {
     const skipped = effect.a | 0;
-    host.sendAround(agent, skipped, type, hashText(body), body, body.length);
+    host.sendAround(agent, skipped, type, hashMessageBody(body), body, body.length);
   } else {
     const to = requireIndex('to', effect.a, host.n);
     if (to !== agent && !adjacent(host.graph, agent, to))
       throw new ProgramError(`Agent ${to} is not a neighbour of agent ${agent}.`);
-    host.send(agent, to, type, hashText(body), body, body.length);
+    host.send(agent, to, type, hashMessageBody(body), body, body.length);
   }
   state.longestBody = Math.max(state.longestBody, body.length);
   const limit = Math.min(maxMessagesInFlight(host.n), MAX_CHARACTERS_IN_FLIGHT / state.longestBody);
