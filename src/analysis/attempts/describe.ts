@@ -17,19 +17,26 @@ export const SUSPECT_KEYS_TITLE = 'Every attempt gave the same “wrong” answe
 
 export const formatScore = (percent: number): string => `${percent.toFixed(1)}%`;
 
-const formatSpan = ({ low, high }: ForecastValue['newTasks']): string =>
-  `${low.toFixed(1)}–${high.toFixed(1)}`;
-
-/** "62.0% (58.1–65.7)". */
-const formatForecast = (forecast: ForecastValue): string =>
-  `${formatScore(forecast.value)} (${formatSpan(forecast)})`;
-
-/** What a checker finds depends on how many tasks are impossible, which the pilot leaves open. */
 export const formatRange = ({ low, high }: ForecastValue['newTasks']): string =>
   `${formatScore(low)} to ${formatScore(high)}`;
 
 /** How one answer is chosen from several attempts: the most frequent, or a correct one if there is any (pass@n). */
 export type Selection = 'vote' | 'pass';
+
+/** `checked` is for the user's imperfect checker, with which attempts go on until it accepts one. */
+export type Curve = Selection | 'checked';
+
+/**
+ * Whether a curve's forecast is shown without a single figure. What a checker finds depends on how many tasks are
+ * impossible, which the pilot leaves open. A vote fails on hard and impossible tasks alike.
+ */
+export const isRangeOnly = (kind: Curve): boolean => kind !== 'vote';
+
+/** "62.0% (58.1–65.7)", or "58.1% to 65.7%". */
+const formatForecast = (kind: Curve, forecast: ForecastValue): string =>
+  isRangeOnly(kind)
+    ? formatRange(forecast)
+    : `${formatScore(forecast.value)} (${forecast.low.toFixed(1)}–${forecast.high.toFixed(1)})`;
 
 export const nameSelection = (kind: Selection, attempts: number): string =>
   `${kind === 'vote' ? 'a vote' : 'the best'} of ${attempts}`;
@@ -47,9 +54,6 @@ export function describeCost({ cost, tokens }: ModelReport, attempts: number): s
 }
 
 export const hasEnoughTasks = ({ tasks }: ModelReport): boolean => tasks >= TESTED_PILOT.tasks;
-
-/** `checked` is for the user's imperfect checker, with which attempts go on until it accepts one. */
-type Curve = Selection | 'checked';
 
 const nameCurve = (kind: Curve, attempts: number): string =>
   kind === 'checked' ? `a limit of ${attempts}` : nameSelection(kind, attempts);
@@ -72,7 +76,7 @@ function describeOutlook(report: ModelReport, kind: Curve, recorded: readonly Cu
   const littleGain = Math.min(LITTLE_GAIN.max, Math.max(LITTLE_GAIN.min, last.margin));
   const enough = points.find(({ value }) => value >= last.value - littleGain) ?? last;
   const resultOf = (point: typeof last): string =>
-    (isRecorded || kind === 'vote' ? formatScore(point.value) : formatRange(point)) +
+    (isRecorded || !isRangeOnly(kind) ? formatScore(point.value) : formatRange(point)) +
     (kind === 'checked' ? '' : describeCost(report, point.n));
   const outlook = `${nameCurve(kind, last.n)} ${isRecorded ? 'solves' : 'is forecast to solve'} ${resultOf(last)}`;
   // If the gain goes on to the end, the comparison is with the largest smaller size that was recorded.
@@ -117,7 +121,7 @@ export function describeAskedSize(report: ModelReport): string {
     const known = kind === 'checked' ? undefined : recorded?.[kind];
     const forecast = point[kind];
     if (typeof known === 'number') return `${subjects[kind]} solves ${formatScore(known)}`;
-    return forecast ? `${subjects[kind]} is forecast to solve ${formatForecast(forecast)}` : [];
+    return forecast ? `${subjects[kind]} is forecast to solve ${formatForecast(kind, forecast)}` : [];
   });
   return `With ${countOf(point.n, 'attempts')}${describeCost(report, point.n)}, ${results.join('; ')}.`;
 }
@@ -176,11 +180,11 @@ export function tabulateGains(report: ModelReport): string[][] {
       const forecast = point[kind];
       return [
         recorded === null ? '–' : formatScore(recorded),
-        forecast ? formatForecast(forecast) : '–',
-        forecast ? formatSpan(forecast.newTasks) : '–',
+        forecast ? formatForecast(kind, forecast) : '–',
+        forecast ? formatRange(forecast.newTasks) : '–',
       ];
     }),
-    ...(point.checked ? [formatForecast(point.checked)] : []),
+    ...(point.checked ? [formatForecast('checked', point.checked)] : []),
   ]);
   const checked = report.checker ? ['Your checker, forecast (90%)'] : [];
   return [['Attempts', ...(report.cost ? ['Cost per task'] : []), ...header, ...checked], ...rows];

@@ -7,6 +7,7 @@ import {
   formatRange,
   formatScore,
   hasEnoughTasks,
+  isRangeOnly,
   nameSelection,
   representativeCurve,
   type Selection,
@@ -57,7 +58,7 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   // The interval is that of one run, and a recorded value is the mean of several.
   const runs = Math.max(1, curve.length / n);
   // The single forecast of pass@n is too high if tasks are impossible, so its whole interval is compared.
-  const centres = forecast.map(({ value, low, high }) => (kind === 'pass' ? (low + high) / 2 : value));
+  const centres = forecast.map(({ value, low, high }) => (isRangeOnly(kind) ? (low + high) / 2 : value));
   return {
     report,
     n,
@@ -96,6 +97,8 @@ function describeEntry({ report, n, mean, half, isRecorded }: Entry, kind: Selec
   const verb = isRecorded ? 'solves' : 'is forecast to solve';
   const attempts = n === 1 ? 'one attempt' : nameSelection(kind, n);
   const score =
-    isRecorded || kind === 'vote' ? formatScore(mean) : formatRange({ low: mean - half, high: mean + half });
+    isRecorded || !isRangeOnly(kind)
+      ? formatScore(mean)
+      : formatRange({ low: mean - half, high: mean + half });
   return `${quote(report.model)} ${verb} ${score} with ${attempts}${describeCost(report, n)}`;
 }

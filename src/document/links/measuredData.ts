@@ -23,7 +23,7 @@ const isColumnDetail = (detail: unknown): boolean =>
   (detail.kind == null || isKind(detail.kind));
 
 const isForecastPoint = (point: unknown): boolean =>
-  isObject(point) && [point.n, point.value, point.low, point.high].every(Number.isFinite);
+  isObject(point) && [point.n, point.value ?? 0, point.low, point.high].every(Number.isFinite);
 
 /** Whether the rows, and the details if there are any, have one entry per column. */
 function isTable({ rows, details }: JsonObject, columnCount: number): boolean {

@@ -1,5 +1,5 @@
 /** Opens the model that was fitted to an evaluation in the Playground. */
-import { representativeCurve } from '../../analysis/attempts/describe.ts';
+import { isRangeOnly, representativeCurve } from '../../analysis/attempts/describe.ts';
 import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import { teamNetwork } from '../../content/examples/teamSettings.ts';
@@ -25,7 +25,12 @@ function recordedCurve(report: ModelReport, kind: 'vote' | 'pass'): MeasuredData
     rows: representativeCurve(report).map((point) => [point.n, round(point[kind] ?? 0)]),
     forecast: report.forecast.map((point) => {
       const { value, low, high } = point[kind] ?? point.pass;
-      return { n: point.n, value: round(value), low: round(low), high: round(high) };
+      return {
+        n: point.n,
+        ...(!isRangeOnly(kind) && { value: round(value) }),
+        low: round(low),
+        high: round(high),
+      };
     }),
     x,
     y,

@@ -117,10 +117,10 @@ describe('the gains', () => {
 describe('the asked size', () => {
   it('is recorded where it can be, and otherwise forecast', () => {
     expect(describeAskedSize(pilot({ at: 2, cost: 1, checker }))).toBe(
-      'With 2 attempts for $2.00, a vote solves 55.0%; a perfect checker solves 75.0%; your checker is forecast to solve 66.0% (64.0–68.0).',
+      'With 2 attempts for $2.00, a vote solves 55.0%; a perfect checker solves 75.0%; your checker is forecast to solve 64.0% to 68.0%.',
     );
     expect(describeAskedSize(withoutVotes(pilot({ at: 8 })))).toBe(
-      'With 8 attempts, a perfect checker is forecast to solve 90.0% (88.0–92.0).',
+      'With 8 attempts, a perfect checker is forecast to solve 88.0% to 92.0%.',
     );
   });
 
@@ -165,16 +165,16 @@ it('lists only the figures that are known', () => {
 it('tabulates only the columns that have figures', () => {
   expect(tabulateGains(withoutVotes(pilot()))).toEqual([
     ['Attempts', 'Pass@n, recorded', 'Pass@n, forecast (90%)', 'Pass@n, new tasks'],
-    ['1', '50.0%', '71.0% (69.0–73.0)', '61.0–81.0'],
-    ['2', '75.0%', '76.0% (74.0–78.0)', '66.0–86.0'],
-    ['8', '–', '90.0% (88.0–92.0)', '80.0–100.0'],
+    ['1', '50.0%', '69.0% to 73.0%', '61.0% to 81.0%'],
+    ['2', '75.0%', '74.0% to 78.0%', '66.0% to 86.0%'],
+    ['8', '–', '88.0% to 92.0%', '80.0% to 100.0%'],
   ]);
   const [header, first] = tabulateGains(pilot({ checker, cost: 1 }));
   expect(Object.fromEntries(header.map((name, i) => [name, first[i]]))).toMatchObject({
     'Cost per task': '$1.00',
     'Vote, recorded': '50.0%',
     'Vote, forecast (90%)': '51.0% (49.0–53.0)',
-    'Your checker, forecast (90%)': '61.0% (59.0–63.0)',
+    'Your checker, forecast (90%)': '59.0% to 63.0%',
   });
 });
 

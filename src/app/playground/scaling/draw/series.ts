@@ -15,6 +15,7 @@ import { present, type Presentation } from '../../../../analysis/studies/scaling
 import { describeFit, type Subject } from '../../../../analysis/studies/scaling/findings.ts';
 import { describeAgreement } from '../../../../analysis/studies/scaling/formula.ts';
 import { clearLaw } from '../../../../analysis/studies/scaling/lawEvidence.ts';
+import type { MeasuredData } from '../../../../content/schema/document.ts';
 import type { ChartSeries } from '../../../views/charts/draw/types.ts';
 import {
   BLUE,
@@ -68,7 +69,7 @@ export interface ColouredCurve extends ScalingCurve {
   /** Says beside the curve why it has no law, for data that was given in order to find one. */
   explainsNoLaw?: boolean;
   /** The data's own forecast beyond its points. A curve that has one is not fitted. */
-  forecast?: readonly Prediction[];
+  forecast?: MeasuredData['forecast'];
 }
 
 const geometricSteps = (from: number, to: number): number[] =>
@@ -171,14 +172,15 @@ function modelPoints(curve: ColouredCurve, from: number, to: number): Pair[] | u
 /** A dashed line with a band, from the last point through the data's own forecast. */
 function forecastSeries(
   curve: ColouredCurve,
-  forecast: readonly Prediction[],
+  forecast: NonNullable<ColouredCurve['forecast']>,
   convert: Convert,
 ): ChartSeries {
   const { n, mean } = curve.points[curve.points.length - 1];
   const steps = [{ n, value: mean, low: mean, high: mean }, ...forecast];
-  const pairs = steps.map((step): Pair => [step.n, step.value]);
+  const pairs = steps.map((step): Pair => [step.n, step.value ?? step.high]);
   return {
     ...modelLine(curve, 'forecast', pairs, convert),
+    isRange: forecast.some(({ value }) => value === undefined),
     dashed: true,
     low: steps.map((step) => convert(step.n, step.low)),
     high: steps.map((step) => convert(step.n, step.high)),

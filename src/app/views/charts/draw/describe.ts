@@ -41,19 +41,26 @@ export function chartLegend(
   return items.filter(({ label }) => label !== '');
 }
 
+/** A point's value, or the two ends of a range. */
+function formatValue({ y: axis }: ChartLayout, series: ChartSeries, index: number): string {
+  const { isRange, low, high } = series;
+  const values = isRange && low && high ? [low[index], high[index]] : [valueOf(series, index)];
+  return values.map((value) => formatOnAxis(axis, value)).join('–');
+}
+
 /** A point's value, followed by its interval if it has one. */
 export function describeValue(layout: ChartLayout, { series, index }: ChartPoint): string {
-  const { low, high, intervalX } = layout.series[series];
-  const value = formatOnAxis(layout.y, valueOf(layout.series[series], index));
+  const { low, high, intervalX, isRange } = layout.series[series];
+  const value = formatValue(layout, layout.series[series], index);
   // With `intervalX`, the intervals have x values of their own, so none belongs to this point.
-  if (!low || !high || intervalX || !(high[index] > low[index])) return value;
+  if (!low || !high || isRange || intervalX || !(high[index] > low[index])) return value;
   return `${value} (${formatOnAxis(layout.y, low[index])} to ${formatOnAxis(layout.y, high[index])})`;
 }
 
 function findLandmark(layout: ChartLayout, series: ChartSeries): string | undefined {
   const { x, intervalX, undrawn } = series;
   const { low, high } = undrawn ?? series;
-  if (series.mark === 'bar') return undefined;
+  if (series.mark === 'bar' || series.isRange) return undefined;
   const noiseAt = (i: number): number => (low && high && !intervalX && (high[i] - low[i]) / 2) || 0;
   const points = range(x.length)
     .filter((i) => isDefined(layout, series, i))
@@ -67,7 +74,7 @@ function findLandmark(layout: ChartLayout, series: ChartSeries): string | undefi
 
 function summarizeSeries(layout: ChartLayout, series: ChartSeries): string {
   const describePoint = (i: number): string =>
-    `${formatOnAxis(layout.y, valueOf(series, i))} at ${formatOnAxis(layout.x, series.x[i])}`;
+    `${formatValue(layout, series, i)} at ${formatOnAxis(layout.x, series.x[i])}`;
   const first = findDefined(layout, series, 0, 1);
   if (first < 0) return 'no data';
   if (series.y.length === 1) return describePoint(0);
@@ -134,7 +141,13 @@ export function chartTable(spec: ChartSpec): DataTable {
     const intervalAt = (i: number): Cell[] => [low?.[i] ?? '', high?.[i] ?? ''];
     // Intervals that have x values of their own get separate rows, after the points.
     for (let i = 0; i < y.length; i++)
-      addRow(x[i], valueOf(series, i), intervalX ? ['', ''] : intervalAt(i), runs?.[i], pointLabels?.[i]);
+      addRow(
+        x[i],
+        series.isRange ? '' : valueOf(series, i),
+        intervalX ? ['', ''] : intervalAt(i),
+        runs?.[i],
+        pointLabels?.[i],
+      );
     if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
   return { headers, rows };

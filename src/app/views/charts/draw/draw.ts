@@ -225,6 +225,11 @@ const weightOf = ({ faint, decoration, isFaded }: ChartSeries): { width: number;
     : { width: decoration ? 2.5 : 3.25, opacity: isFaded ? FADED_OPACITY : undefined };
 
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
+  if (series.isRange) {
+    for (const y of [series.low, series.high])
+      if (y) drawSeries(surface, layout, { ...series, y, isRange: false }, style);
+    return;
+  }
   if (series.mark === 'bar') return drawBars(surface, layout, series, style.colour);
   const defined = (i: number): boolean => isDefined(layout, series, i);
   const pixelX = (i: number): number => layout.x.scale(series.x[i]);

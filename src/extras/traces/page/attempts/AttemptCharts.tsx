@@ -1,6 +1,5 @@
 import type { ReactNode } from 'react';
-import { representativeCurve } from '../../../../analysis/attempts/describe.ts';
-import type { ForecastValue } from '../../../../analysis/attempts/forecast.ts';
+import { type Curve, isRangeOnly, representativeCurve } from '../../../../analysis/attempts/describe.ts';
 import type { ModelReport } from '../../../../analysis/attempts/report.ts';
 import { Chart } from '../../../../app/views/charts/Chart.tsx';
 import type { ChartSeries } from '../../../../app/views/charts/draw/types.ts';
@@ -15,12 +14,15 @@ const KINDS = [
   { kind: 'pass', label: 'Pass@n', colour: OCHRE },
 ] as const;
 
-/** A forecast's line and its band. */
+/** A forecast's band, with its line if it has a single figure. */
 function forecastLine(
-  points: readonly (ForecastValue | null | undefined)[],
-): Pick<ChartSeries, 'y' | 'low' | 'high'> {
-  const list = (key: 'value' | 'low' | 'high'): number[] => points.map((point) => point?.[key] ?? Number.NaN);
-  return { y: list('value'), low: list('low'), high: list('high') };
+  forecast: ModelReport['forecast'],
+  kind: Curve,
+): Pick<ChartSeries, 'y' | 'low' | 'high' | 'isRange'> {
+  const list = (key: 'value' | 'low' | 'high'): number[] =>
+    forecast.map((point) => point[kind]?.[key] ?? Number.NaN);
+  const isRange = isRangeOnly(kind);
+  return { y: list(isRange ? 'high' : 'value'), low: list('low'), high: list('high'), isRange };
 }
 
 /** The recorded points and the forecast line for one way of using several attempts. */
@@ -45,7 +47,7 @@ function recordedAndForecast(
       colour,
       dashed: true,
       x: forecast.map(({ n }) => n),
-      ...forecastLine(forecast.map((point) => point[kind])),
+      ...forecastLine(forecast, kind),
     },
   ];
 }
@@ -60,7 +62,7 @@ export function GainChart({ report }: { report: ModelReport }): ReactNode {
       colour: GREEN,
       dashed: true,
       x: forecast.map(({ n }) => n),
-      ...forecastLine(forecast.map(({ checked }) => checked)),
+      ...forecastLine(forecast, 'checked'),
     });
   return (
     <div className="report-figure">
@@ -94,7 +96,7 @@ export function CostChart({ models }: { models: readonly ModelReport[] }): React
           colour: (checker === undefined ? GREEN : PURPLE) + index,
           mark: 'line+points',
           x: forecast.map(({ n }) => n * (cost ?? 0)),
-          ...forecastLine(forecast.map((point) => point[kind])),
+          ...forecastLine(forecast, kind),
         }))}
       />
     </div>
