@@ -80,6 +80,8 @@ export class LiveData extends RunData {
   time = 0;
   /** When the agents' state was read. A busy worker leaves it out of some updates, so it can be older than `time`. */
   currentTime = 0;
+  /** The time up to which the earlier messages may be only a sample. */
+  sampledUntil = 0;
   private readonly windows: Map<TableName, TableWindow>;
   /** Agent state, scenes and metrics at `time`. Null until an update has brought them. */
   private current: CurrentState | null = null;
@@ -94,6 +96,11 @@ export class LiveData extends RunData {
   get bytes(): number {
     const tableBytes = sum(this.windows.values(), ({ bytes }) => bytes);
     return tableBytes + this.checkpointBytes + 2 * estimateSeriesBytes(this.recording.series);
+  }
+
+  /** False once a table's oldest rows have been dropped, or skipped by a jump to a checkpoint. */
+  hasFirstRows(table: TableName): boolean {
+    return this.windows.get(table)?.startsAtFirstRow ?? false;
   }
 
   /** Merges an update from the worker. Each of its lists replaces the rows from its `start` on. */
@@ -119,6 +126,7 @@ export class LiveData extends RunData {
     this.end = update.end;
     this.finished = update.finished;
     this.messageSampling = update.messageSampling;
+    this.sampledUntil = update.sampledUntil ?? 0;
     this.checkpointBytes = update.checkpointBytes ?? 0;
     this.version += 1;
   }

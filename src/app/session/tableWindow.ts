@@ -40,6 +40,10 @@ export class TableWindow {
     for (const name of Object.keys(empty)) if (name !== 'count') this.buffers.set(name, new Float64Array(0));
   }
 
+  get startsAtFirstRow(): boolean {
+    return this.offset === 0;
+  }
+
   /** Of the rows held. The rest of a long buffer takes no memory until it is written to. */
   get bytes(): number {
     return this.stored * this.buffers.size * Float64Array.BYTES_PER_ELEMENT;

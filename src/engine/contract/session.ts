@@ -32,6 +32,9 @@ export const tableNames = [
 ] as const;
 export type TableName = (typeof tableNames)[number];
 
+/** The two counts of messages that the kernel keeps for each agent. */
+export type MessageCount = 'sentBy' | 'receivedBy';
+
 /** A command before the session stamps it with the current time. */
 export type LiveCommand = Omit<Command, 'time'>;
 
@@ -73,6 +76,8 @@ export interface SessionUpdate {
   verdict: Verdict;
   /** One message in this many is being recorded. */
   messageSampling: number;
+  /** The time up to which the earlier messages may be only a sample. */
+  sampledUntil?: number;
   tables: { [K in TableName]?: Splice<Recording[K]> };
   /** Messages in flight and activities in progress. They replace those of the previous update. */
   pending?: Pick<Recording, 'messages' | 'activities'>;

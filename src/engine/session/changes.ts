@@ -63,6 +63,7 @@ export class Changes {
   *collect(update: SessionUpdate): Resumable {
     const { log, messages, sampler, world } = this.recorder;
     this.handOverRows(update);
+    update.sampledUntil = messages.sampledUntil;
     if (this.wasRestored || world.events !== this.events)
       update.pending = { messages: messages.inFlight(), activities: log.activitiesInProgress() };
     this.wasRestored = false;

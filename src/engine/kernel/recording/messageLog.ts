@@ -31,6 +31,7 @@ export const unwrap = (payload: unknown): Envelope | undefined =>
 
 export interface SavedMessageLog {
   peak: number;
+  sampledUntil: number;
   directCount: number;
   departures: Map<number, number>;
 }
@@ -40,6 +41,8 @@ export interface SavedMessageLog {
  * every `sampling` messages, where `sampling` is a power of two.
  */
 export class MessageLog {
+  /** Messages that ended up to this time may have been sampled. It is updated at metric samples. */
+  sampledUntil = 0;
   readonly table = messageTable();
   readonly kinds: readonly MessageKind[];
   /** Called for each recorded message. */
@@ -89,6 +92,7 @@ export class MessageLog {
 
   /** Called at metric samples only, so that a replay records the same messages. */
   adjustSampling(): void {
+    if (this.world.arrivalSampling > 1) this.sampledUntil = this.world.now;
     this.peak = Math.max(this.world.transport.inFlight, this.peak * PEAK_DECAY);
     this.world.arrivalSampling = this.samplingFor(this.peak);
   }
@@ -108,12 +112,13 @@ export class MessageLog {
   }
 
   save(): SavedMessageLog {
-    const { peak, directCount, world } = this;
-    return { peak, directCount, departures: new Map(world.transport.departures) };
+    const { peak, sampledUntil, directCount, world } = this;
+    return { peak, sampledUntil, directCount, departures: new Map(world.transport.departures) };
   }
 
   load(saved: SavedMessageLog): void {
     this.peak = saved.peak;
+    this.sampledUntil = saved.sampledUntil;
     this.world.arrivalSampling = this.samplingFor(saved.peak);
     this.directCount = saved.directCount;
     this.world.transport.departures = new Map(saved.departures);

@@ -33,7 +33,7 @@ export function deliverMessage(world: WorldContext, message: Message): void {
     transport.dropped += 1;
     return;
   }
-  transport.delivered += 1;
+  transport.countDelivered(to);
   const { module, hooks, state, host, values } = layer;
   if (isObserved) host.reportDirectMessage(to, from);
   const restOfHook =

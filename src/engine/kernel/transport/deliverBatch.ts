@@ -7,6 +7,7 @@
  * all of its messages have the same `value`. A chunk is the part of a batch that is delivered in one call.
  */
 import { atOnce } from '../../contract/resumable.ts';
+import { incrementAll } from '../../math/tally.ts';
 import { type Batch, markLost } from '../queue/batches.ts';
 import { deliverMessage } from './deliver.ts';
 import { kindOf, layerOf, LOST } from '../queue/events.ts';
@@ -91,6 +92,7 @@ function deliverInBulk(world: WorldContext, slot: number, count: number): void {
   const to = batch.to.subarray(start, end);
   const from = batch.from.subarray(start, end);
   const kind = kindOf(meta);
+  if (transport.receivedBy !== null) incrementAll(transport.receivedBy, to, arrived);
   // `receiveMany` takes one value for all messages.
   if (batch.values === null) module.receiveMany?.(state, host, values, to, from, batch.value, kind, arrived);
   else

@@ -39,7 +39,7 @@ export function recordMessage(
   { kind, from: sender, to: recipient, steps, seconds, delay = 0 }: Message,
 ): void {
   run.usage.messages += 1;
-  host.countDirectMessage(sender);
+  host.countDirectMessage(sender, recipient);
   if (host.log === null) return;
   const subject = steps.length === 0 ? '' : `, step ${steps.map((step) => step + 1).join(', ')}`;
   const sentAt = host.now + delay;
