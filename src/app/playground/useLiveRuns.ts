@@ -1,7 +1,7 @@
 import { useEffect } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import { useController, usePlayground } from '../context.ts';
-import type { PlaygroundState } from '../store/state.ts';
+import { useController, usePlayground } from './context.ts';
+import type { PlaygroundState } from './store/state.ts';
 
 /** Keeps some runs playing while the component is shown. Returns all live runs by index, of which 0 is the current one. */
 export function useLiveRuns(runs: readonly number[]): PlaygroundState['runs'] {

@@ -5,7 +5,14 @@ import { focusMainView } from '../../common/focus.ts';
 import { ChartGoalsContext } from './chartGoals.ts';
 import { ChartList } from './ChartList.tsx';
 import { useCharts, useController, usePlayground } from '../context.ts';
-import { fitFrame, type FramePlan, isLiveChartMinor, MAX_CHARTS, planFrame } from './store/frame.ts';
+import {
+  fitFrame,
+  type FramePlan,
+  isLiveChartMinor,
+  MAX_CHARTS,
+  planFrame,
+  withEachAgent,
+} from './store/frame.ts';
 import type { Views } from '../store/views.ts';
 import { useSource } from '../source.ts';
 import { useOffersWhy, useShowsRanking, WhyPlace } from './WhyPlace.tsx';
@@ -35,12 +42,12 @@ export function useFramePlan(offered: Views['offered']): FramePlan {
   const opened = usePlayground('opened');
   const { needsCurve } = useSource();
   const allowsCurve = useAllowsCurve(host, offered);
-  if (allowsCurve && needsCurve) return { live: 0, curves: 1 };
+  if (allowsCurve && needsCurve) return withEachAgent({ live: 0, curves: 1 }, document);
   const isWanted = host.curve !== 'onRequest' || asksForCurve(catalog, document);
   const plan = planFrame(catalog, document, allowsCurve && isWanted, opened);
   // Beside a curve that the reader draws, only a learning curve is worth its room, and on a phone not even that.
   const revealed = { live: document.scenario.learner ? 1 : 0, curves: 1 };
-  return host.curve === 'revealed' ? revealed : plan;
+  return withEachAgent(host.curve === 'revealed' ? revealed : plan, document);
 }
 
 /** Whether a scaling curve is the only chart beside the picture. A second one would plot the second chart's metric. */
@@ -98,12 +105,13 @@ export function FrameCharts({ offered, limit: room = Infinity, isUnderCard }: Fr
   const isFlat = planned.live === 0 || isLiveChartMinor(catalog, document);
   const folds = isFlat && planned.curves > 0 && limit >= MAX_CHARTS && !isRevealed;
   const folded = isUnfolded ? { live: 1, curves: 1 } : { live: 0, curves: planned.curves };
-  const plan = folds ? folded : fitFrame(planned, limit);
-  const hasCompanion = Companion !== undefined && planned.curves > 0;
-  const isCrowded = hasPanel && !hasRoom;
-
   const { mayYield, isBack, setBack } = useCurveUnderCard(planned);
   const isSwappable = mayYield && limit === 1;
+  const { eachAgent } = document.view;
+  const plan = folds ? folded : fitFrame(planned, limit, eachAgent && !isSwappable ? 1 : 0);
+  const hasCompanion = Companion !== undefined && planned.curves > 0 && !eachAgent;
+  const isCrowded = hasPanel && !hasRoom;
+  const liveLabel = eachAgent ? 'Each agent' : 'Time chart';
   const showsCurve = plan.curves > 0 && (!isSwappable || isBack);
 
   function swapForChart(): void {
@@ -116,12 +124,15 @@ export function FrameCharts({ offered, limit: room = Infinity, isUnderCard }: Fr
     if (isSwappable) return !isBack && <ChartList limit={1} />;
     // The list needs every row, and its own button brings the chart back.
     if (isCrowded && showsRanking) return !showsCurve && <ChartList limit={1} />;
-    if (isCrowded) return limit > 1 && <Fold label="Time chart" isOpen={false} onChange={swapForChart} />;
+    if (isCrowded) return limit > 1 && <Fold label={liveLabel} isOpen={false} onChange={swapForChart} />;
     if (hasCompanion) return limit > 1 && <Companion />;
+    // Without a fold, the list is the same element as under a card, so a chart that opens a card keeps the focus.
+    const list = <ChartList limit={plan.live} isUnderCurve={plan.curves > 0} />;
+    if (!folds) return list;
     return (
       <>
-        {folds && <Fold label="Time chart" isOpen={isUnfolded} onChange={setUnfolded} />}
-        <ChartList limit={plan.live} isUnderCurve={plan.curves > 0} />
+        <Fold label={liveLabel} isOpen={isUnfolded} onChange={setUnfolded} />
+        {list}
       </>
     );
   }
@@ -131,11 +142,7 @@ export function FrameCharts({ offered, limit: room = Infinity, isUnderCard }: Fr
       {hasPanel && <WhyPlace onRoom={setHasRoom} />}
       {renderUnderCurve()}
       {isSwappable && (
-        <Fold
-          label={isBack ? 'Time chart' : 'Scaling curve'}
-          isOpen={false}
-          onChange={() => setBack(!isBack)}
-        />
+        <Fold label={isBack ? liveLabel : 'Scaling curve'} isOpen={false} onChange={() => setBack(!isBack)} />
       )}
     </>
   );

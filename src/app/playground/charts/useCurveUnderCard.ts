@@ -21,7 +21,7 @@ export function useCurveUnderCard({ live, curves }: FramePlan): CurveUnderCard {
   const axis = document.view.scaling?.against ?? 'agents';
   const { Companion } = useSource();
   // A curve that the reader draws is what its step is about.
-  const isNeeded = useHost().curve === 'revealed' || Companion !== undefined;
+  const isNeeded = (useHost().curve === 'revealed' || Companion !== undefined) && !document.view.eachAgent;
   const [isBack, setBack] = useState(false);
   if (isBack && !hasCard) setBack(false);
   useEffect(

@@ -9,7 +9,7 @@ import { FrameCharts } from '../charts/FrameCharts.tsx';
 import { useShowsRanking, WhyPlace } from '../charts/WhyPlace.tsx';
 import { RunView } from '../picture/RunView.tsx';
 import { comparedPicture } from '../../../document/presentation.ts';
-import { isPicture, tabOf, type Views } from '../store/views.ts';
+import { hasChartsBeside, tabOf, type Views } from '../store/views.ts';
 import type { Panels } from '../usePanels.ts';
 import { useHost } from '../host.ts';
 
@@ -89,7 +89,7 @@ export function SidePanels(props: SidePanelsProps): ReactNode {
   const showsRules = tabOf(main) === 'run' && !panels.enlarged.isOn && panels.rules?.isOn;
   const picture = main === 'compare' ? comparedPicture(catalog, document) : main;
   const showsCharts =
-    hasRoom && !hidesCharts && (isPicture(picture) || picture === 'stage') && offered.includes('charts');
+    hasRoom && !hidesCharts && hasChartsBeside(picture, document.view) && offered.includes('charts');
   const showsProgress = showsState || (hasRoom && main === 'network' && panels.isStateInNetwork);
   // The stored state and the rules leave room for one chart. The state shows progress, so that is the scaling curve.
   const isFull = showsProgress && showsRules;

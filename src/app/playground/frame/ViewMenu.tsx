@@ -27,6 +27,8 @@ import {
 import type { Panels, Switch } from '../usePanels.ts';
 import { listExamplePictures } from '../store/examplePictures.ts';
 import { CompareItems, loadPinnedRuns } from '../sideBySide/CompareMenu.tsx';
+import { useShowsMap } from '../charts/CurveLinks.tsx';
+import { useSource } from '../source.ts';
 import { useAllows } from '../host.ts';
 
 const loadAgentPicker = async () => (await import('../controls/AgentPicker.tsx')).AgentPicker;
@@ -88,6 +90,29 @@ function SwitchItem({ panel, ...text }: { panel: Switch | null; label: string; h
   return panel && <MenuItem {...text} checked={panel.isOn} onSelect={() => panel.set(!panel.isOn)} />;
 }
 
+/** Opening the chart closes whatever would keep it off the screen. */
+function EachAgentItem({ panels, isNarrow }: Pick<ViewMenuProps, 'panels' | 'isNarrow'>): ReactNode {
+  const controller = useController();
+  const { eachAgent = false } = usePlayground('document').view;
+  // A narrow frame has only one place for the map and the charts.
+  const isBehindMap = useShowsMap() && isNarrow;
+  function open(): void {
+    panels.enlarged.set(false);
+    if (isNarrow) panels.rules?.set(false);
+    controller.store.setState({ showsWhy: false });
+    controller.setView({ eachAgent: true, compare: undefined, ...(isBehindMap && { when: false }) });
+  }
+  return (
+    <MenuItem
+      label="Each agent"
+      help="One bar for each agent, sorted"
+      keywords="line-up, load, busiest, overloaded, hub, straggler, distribution"
+      checked={eachAgent}
+      onSelect={eachAgent ? () => controller.setView({ eachAgent: undefined }) : open}
+    />
+  );
+}
+
 function InspectGroup(): ReactNode {
   return (
     <MenuGroup label="Inspect an agent" keywords="select, inspector">
@@ -137,8 +162,10 @@ function ToolsSection({ views, panels, isNarrow, slotRefs }: Omit<ViewMenuProps,
   useSlideCommands();
   const tab = tabOf(main);
   const isRun = tab === 'run';
+  const { hidesCharts } = useSource();
   return (
     <div className="menu-section">
+      {isRun && offered.includes('charts') && !hidesCharts && <EachAgentItem {...{ panels, isNarrow }} />}
       {isRun && <SwitchItem panel={panels.rules} label="Show rules" help="The algorithm, rule by rule" />}
       {main === 'network' && !isNarrow && (
         <SwitchItem

@@ -23,7 +23,7 @@ import {
   useRunLabels,
   useSession,
 } from '../context.ts';
-import { useLiveRuns } from '../picture/useLiveRuns.ts';
+import { useLiveRuns } from '../useLiveRuns.ts';
 import { useAllows } from '../host.ts';
 
 const MAX_COLUMNS = 4;

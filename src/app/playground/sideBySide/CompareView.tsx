@@ -15,7 +15,7 @@ import { findSubject } from './store/subject.ts';
 import { isTiled } from '../../views/network/draw/glyphs.ts';
 import { usePanes } from './usePanes.tsx';
 import { useRunTabs } from './useRunTabs.tsx';
-import { useLiveRuns } from '../picture/useLiveRuns.ts';
+import { useLiveRuns } from '../useLiveRuns.ts';
 import '../picture/stage/stage.css';
 
 const loadRows = async () => (await import('./CompareRows.tsx')).CompareRows;

@@ -51,6 +51,8 @@ interface FigureFrameProps extends FigureProps {
   /** The accessible name. */
   name: string;
   heading?: string;
+  /** Stands on screen in place of the heading's text, for a menu that chooses what is shown. */
+  headingMenu?: ReactNode;
   subheading?: string;
   controls?: ReactNode;
   /** Goes between the toolbar and the picture. */
@@ -123,7 +125,7 @@ export function FigureFrame(props: FigureFrameProps): ReactNode {
         {heading && (
           <span className="viz-heading" role="heading" aria-level={2}>
             {props.lead && <b>{props.lead}: </b>}
-            {heading}{' '}
+            {props.headingMenu ?? heading}{' '}
             <span className="viz-subheading">
               {props.subheading?.split(/(?<=; )/).map((note) => (
                 <small key={note} className="muted">

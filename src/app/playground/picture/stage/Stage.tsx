@@ -17,7 +17,7 @@ import { useHeadlineMetric } from '../../headline/useHeadlineMetric.ts';
 import { useScores } from '../../headline/useScores.ts';
 import { useSnapshot } from '../../headline/useSnapshot.ts';
 import { hasStage } from '../../../../document/presentation.ts';
-import { useLiveRuns } from '../useLiveRuns.ts';
+import { useLiveRuns } from '../../useLiveRuns.ts';
 import { useSource } from '../../source.ts';
 import { readFigures } from './figures.ts';
 import { countsTasks } from './outcomes.ts';

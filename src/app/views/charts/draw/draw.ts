@@ -144,9 +144,9 @@ function drawChartXAxis(surface: Surface, palette: Palette, layout: ChartLayout)
   writeWithin(surface, width - left, shortTitleOf(x), left, titleY, { fill: palette.soft });
 }
 
-function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void {
-  const { y, plot, spec } = layout;
-  const { scale, values, labels } = y;
+/** The grid lines of a plot, and their ticks at its left. */
+export function drawYAxis(surface: Surface, palette: Palette, plot: Rect, ticks: Ticks): void {
+  const { scale, values, labels } = ticks;
   surface.path({ stroke: palette.grid }, (path) => {
     for (const value of values) {
       // A line is sharp in the middle of a pixel.
@@ -155,6 +155,11 @@ function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void
     }
   });
   surface.axis({ side: 'left', scale, values, labels, position: plot.x, colour: palette.soft });
+}
+
+function drawAxes(surface: Surface, palette: Palette, layout: ChartLayout): void {
+  const { y, plot, spec } = layout;
+  drawYAxis(surface, palette, plot, y);
   drawChartXAxis(surface, palette, layout);
   // A chart without a `title` has the y-axis title as its heading, so that is not drawn here again.
   if (spec.title) surface.text(titleOf(y), 0, 9, { fill: palette.soft });

@@ -1,0 +1,68 @@
+/** Computes one number for each agent from what a live run has recorded anyway. NaN means that an agent has no value. */
+import type { MessageCount } from '../../../../engine/contract/session.ts';
+import type { LiveData } from '../../../session/liveData.ts';
+import type { ChannelValue } from './agentValues.ts';
+
+const findChannel = ({ recording }: LiveData, { channel }: ChannelValue): number =>
+  recording.channels.findIndex(({ id }) => id === channel);
+
+/** A category counts as 100% while an agent is in it, so that its mean is a share of the time. */
+const toNumber = (recorded: number, { category }: ChannelValue): number =>
+  category === undefined ? recorded : 100 * Number(recorded === category);
+
+export function readPresentValues(data: LiveData, value: ChannelValue): Float32Array {
+  const channel = findChannel(data, value);
+  if (channel < 0) return new Float32Array(data.n).fill(NaN);
+  return data.channelAt(channel, data.time).map((recorded) => toNumber(recorded, value));
+}
+
+/** Each agent's mean over the time since `from` in which its value is known, or else its present value. */
+export function readMeans(data: LiveData, value: ChannelValue, from: number): Float32Array {
+  const { n, time } = data;
+  const { states } = data.recording;
+  const channel = findChannel(data, value);
+  if (channel < 0) return readPresentValues(data, value);
+  // The table lists changes from an initial 0. Without its first rows, a value is unknown until it next changes.
+  const held = new Float64Array(n).fill(data.hasFirstRows('states') ? toNumber(0, value) : NaN);
+  const heldSince = new Float64Array(n).fill(from);
+  const integrals = new Float64Array(n);
+  const knownSeconds = new Float64Array(n);
+  function holdUntil(agent: number, until: number): void {
+    const seconds = until - heldSince[agent];
+    if (seconds <= 0) return;
+    heldSince[agent] = until;
+    if (!Number.isFinite(held[agent])) return;
+    integrals[agent] += held[agent] * seconds;
+    knownSeconds[agent] += seconds;
+  }
+  for (let row = 0; row < states.count && states.at[row] <= time; row++) {
+    if (states.channel[row] !== channel) continue;
+    holdUntil(states.agent[row], states.at[row]);
+    held[states.agent[row]] = toNumber(states.value[row], value);
+  }
+  return readPresentValues(data, value).map((present, agent) => {
+    holdUntil(agent, time);
+    return knownSeconds[agent] > 0 ? integrals[agent] / knownSeconds[agent] : present;
+  });
+}
+
+/** Whether the page has every message since `from`. A busy run records a sample, and keeps only its latest rows. */
+export function hasAllMessages(data: LiveData, from: number): boolean {
+  const keptFrom = data.hasFirstRows('messages') ? 0 : (data.recording.messages.endedAt.at(0) ?? Infinity);
+  return data.messageSampling === 1 && Math.max(keptFrom, data.sampledUntil) <= from;
+}
+
+/** Each agent's messages per second since `from`. A lost message was sent, but not received. */
+export function readMessageRates(data: LiveData, count: MessageCount, from: number): Float32Array {
+  const { n, time } = data;
+  const { messages } = data.recording;
+  const isSent = count === 'sentBy';
+  const [agents, times] = isSent ? [messages.from, messages.sentAt] : [messages.to, messages.endedAt];
+  const counts = new Float32Array(n);
+  data.forEachMessage(from, time, (row) => {
+    // A round at the very start of a full period belongs to the period before, or it would be counted once too often.
+    const isInPeriod = (times[row] > from || from === 0) && times[row] <= time;
+    if (isInPeriod && (isSent || !messages.lost[row])) counts[agents[row]] += 1;
+  });
+  return counts.map((total) => (time > from ? total / (time - from) : 0));
+}
