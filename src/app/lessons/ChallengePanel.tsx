@@ -1,6 +1,5 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { bringIntoView } from '../common/hostPage.ts';
-import type { RunSpec } from '../../content/schema/document.ts';
 import type { Challenge } from '../../teaching/lessons/lesson.ts';
 import { formatQuantity } from '../common/format.ts';
 import { announce, announceVerdict } from '../common/store/announce.ts';
@@ -8,13 +7,14 @@ import { describeMisses, GoalList } from './GoalList.tsx';
 import { HintButton } from './HintButton.tsx';
 import { Passage } from './Passage.tsx';
 import type { ChallengeResult } from './store/challenge.ts';
+import type { Changes } from './store/changes.ts';
 import type { WorkEvent } from './store/work.ts';
 import type { ChallengeState } from './useChallenge.ts';
 
 interface ChallengePanelProps extends ChallengeState {
   challenge: Challenge;
   wasSolved: boolean;
-  ownSolution?: RunSpec;
+  ownSolution?: Changes;
   showsSolution?: boolean;
   onWork(event: WorkEvent): void;
 }

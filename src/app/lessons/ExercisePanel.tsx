@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { bringIntoView } from '../common/hostPage.ts';
-import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Exercise } from '../../teaching/lessons/lesson.ts';
@@ -21,7 +21,6 @@ interface ExercisePanelProps {
   /** Identifies the lesson and the step. */
   stepId: string;
   wasSolved: boolean;
-  onSolved(run: RunSpec): void;
   onWork(event: WorkEvent): void;
 }
 
@@ -49,7 +48,6 @@ export function ExercisePanel({
   document,
   stepId,
   wasSolved,
-  onSolved,
   onWork,
 }: ExercisePanelProps): ReactNode {
   const controller = useController();
@@ -65,7 +63,6 @@ export function ExercisePanel({
     const isShownSolution = source === exercise.solution && replaced !== null;
     if (isShownSolution) return;
     onWork({ kind: 'passed', program: programOf(scenario) });
-    onSolved({ scenario, commands: [] });
   });
   useEffect(() => {
     editor.setExercise({

@@ -1,56 +1,31 @@
 import { type ReactNode, useState } from 'react';
 import { MAX_TITLE_LENGTH } from '../../teaching/lessons/lesson.ts';
-import { PROGRAM_ID } from '../../engine/contract/program.ts';
 import { downloadFile, fileNameOf } from '../common/download.ts';
-import { draftStore, EXERCISE_PREFIX } from '../playground/code/store/drafts.ts';
-import { identifyLesson } from './store/identity.ts';
-import type { Progress } from './store/progress.ts';
-import { encodeResultFile } from './store/resultFile.ts';
-import {
-  currentLearner,
-  currentProgress,
-  type OpenedLesson,
-  updateProgress,
-} from './store/storedProgress.ts';
-import { type Work, workOf } from './store/work.ts';
+import { handIn } from './store/learner.ts';
+import type { OpenedLesson } from './store/storedProgress.ts';
+import type { Learner } from './useLearner.ts';
 
-interface HandInProps extends OpenedLesson {
-  progress: Progress;
-  /** Says whose answers they are. */
-  children: ReactNode;
-}
-
-/** The current learner's work, with the latest code of each exercise that has no passing program. */
-function collectWork({ progressKey, lesson }: OpenedLesson): Work {
-  const work = workOf(lesson, currentProgress(progressKey));
-  const steps = work.steps.map((step) => {
-    const draft = draftStore.getState().get(`${EXERCISE_PREFIX}${currentLearner(progressKey)}-${step.id}`);
-    return draft && !step.program ? { ...step, program: { id: PROGRAM_ID, source: draft.source } } : step;
-  });
-  return { ...work, steps };
-}
-
-/** Saves the reader's results as a file for the teacher. */
-export function HandIn(props: HandInProps): ReactNode {
-  const { lesson, progress, children } = props;
-  const [name, setName] = useState(progress.name ?? '');
+/** Saves the reader's results as a file for the teacher. Answers that were handed in get another name only on request. */
+export function HandIn({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
+  const owner = learner.progress.name;
+  const [typed, setTyped] = useState(owner ?? '');
+  const [asksToRename, setAsksToRename] = useState(false);
+  const name = typed.trim();
   function save(): void {
-    updateProgress(props, () => ({ name: name.trim() }));
-    downloadFile(
-      `${fileNameOf(`${name} ${lesson.title}`)}.result.json`,
-      'application/json',
-      encodeResultFile(name, identifyLesson(lesson), collectWork(props)),
-    );
+    setAsksToRename(false);
+    learner.confirm();
+    const fileName = `${fileNameOf(`${name} ${opened.lesson.title}`)}.result.json`;
+    downloadFile(fileName, 'application/json', handIn(opened, name));
   }
   return (
     <section aria-label="Hand in">
       <h2>Hand in</h2>
-      {children}
       <form
         className="share-row"
         onSubmit={(event) => {
           event.preventDefault();
-          save();
+          if (owner && owner !== name) setAsksToRename(true);
+          else save();
         }}
       >
         <input
@@ -61,17 +36,35 @@ export function HandIn(props: HandInProps): ReactNode {
           required
           pattern=".*\S.*"
           maxLength={MAX_TITLE_LENGTH}
-          value={name}
-          onChange={({ target }) => setName(target.value)}
+          value={typed}
+          onChange={({ target }) => {
+            setTyped(target.value);
+            setAsksToRename(false);
+          }}
         />
         <button type="submit" className="button">
           Download result file
         </button>
       </form>
+      {asksToRename && (
+        <div className="share-field share-warning" role="alert">
+          <p>
+            These answers were handed in as <strong>{owner}</strong>. Are they yours?
+          </p>
+          <div className="share-row">
+            <button type="button" className="button" onClick={save}>
+              Yes, change the name
+            </button>
+            <button type="button" className="button" onClick={learner.startAfresh}>
+              No, start afresh
+            </button>
+          </div>
+        </div>
+      )}
       <p className="muted">
         The file holds your name, your first answer to each prediction, your attempts and code, and any use of
-        Hint, Show a solution or Start over. It also has a random id for this browser, and how many people had
-        begun the lesson in it. Nothing is uploaded: send it to your teacher yourself.
+        Hint or Show a solution. It also has a random id for this browser, and how many people had begun the
+        lesson in it. Nothing is uploaded: send it to your teacher yourself.
       </p>
     </section>
   );

@@ -1,8 +1,10 @@
+/** The ways to say whose answers a lesson shows, where several people use one browser. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { findItem } from '../common/store/work/items.ts';
 import type { Progress } from './store/progress.ts';
-import { currentLearner, listLearners, progressWork } from './store/storedProgress.ts';
+import { listLearners, progressWork } from './store/storedProgress.ts';
+import type { Learner } from './useLearner.ts';
 
 const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 
@@ -13,44 +15,49 @@ function describeAnswers(learner: string, { name }: Progress): string {
   return time ? `the answers from ${dateFormat.format(time)}` : 'earlier answers';
 }
 
-interface LearnersProps {
-  progressKey: string;
-  /** Gets the id of an earlier learner's progress, or none for a new learner. */
-  onSwitch(learner?: string): void;
-}
-
-/** Says whose answers the lesson shows, and lets another learner use this browser. */
-export function Learners({ progressKey, onSwitch }: LearnersProps): ReactNode {
-  const current = currentLearner(progressKey);
-  const learners = listLearners(progressKey, useStore(progressWork.store));
-  const own = learners.find(([id]) => id === current);
-  const others = learners.filter((learner) => learner !== own);
-  if (learners.length === 0) return null;
+/** Asks whether to continue with the answers on screen. It blocks nothing. */
+export function ContinueBar({ learner }: { learner: Learner }): ReactNode {
+  const { name } = learner.progress;
   return (
-    <div className="lesson-learners muted" role="group" aria-label="Learner">
-      {own && (
-        <>
-          <span>These are {describeAnswers(...own)}.</span>
-          <button type="button" className="link" onClick={() => onSwitch()}>
-            Start as someone else
+    <div aria-live="polite">
+      {learner.isInDoubt && (
+        <div className="lesson-continue" role="group" aria-label="Earlier answers">
+          <strong>This browser has earlier answers.</strong>
+          <button type="button" className="button" onClick={learner.confirm}>
+            <span>{name ? `Continue as ${name}` : 'Continue'}</span>
           </button>
-        </>
-      )}
-      {others.length > 0 && (
-        <select
-          className="select"
-          aria-label="Go back to"
-          value=""
-          onChange={({ target }) => onSwitch(target.value)}
-        >
-          <option value="">Go back to…</option>
-          {others.map(([id, progress]) => (
-            <option key={id} value={id}>
-              {describeAnswers(id, progress)}
-            </option>
-          ))}
-        </select>
+          <button type="button" className="button" onClick={learner.startAfresh}>
+            Start afresh
+          </button>
+        </div>
       )}
     </div>
+  );
+}
+
+/** Offers the other learners who have answered in this browser. */
+export function EarlierLearners({
+  progressKey,
+  learner,
+}: {
+  progressKey: string;
+  learner: Learner;
+}): ReactNode {
+  const others = listLearners(progressKey, useStore(progressWork.store)).filter(([id]) => id !== learner.id);
+  if (others.length === 0) return null;
+  return (
+    <select
+      className="select lesson-learners"
+      aria-label="Go back to"
+      value=""
+      onChange={({ target }) => learner.goBackTo(target.value)}
+    >
+      <option value="">Go back to…</option>
+      {others.map(([id, progress]) => (
+        <option key={id} value={id}>
+          {describeAnswers(id, progress)}
+        </option>
+      ))}
+    </select>
   );
 }

@@ -9,8 +9,9 @@ import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../teaching/less
 import { errorText } from '../../engine/contract/values.ts';
 import { createDraft, emptyLesson, lessonWork, listDrafts } from './store/drafts.ts';
 import { packLessonFile } from './store/openLesson.ts';
+import { findPlace } from './store/progress.ts';
 import { currentProgress, progressWork } from './store/storedProgress.ts';
-import { useProgress } from './useSitting.ts';
+import { useProgress } from './useLearner.ts';
 import { openOwnFiles } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
 import { formatCount } from '../common/format.ts';
@@ -18,13 +19,13 @@ import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 
 function isUnderWay({ id, lesson }: BuiltInLesson): boolean {
-  const { step } = currentProgress(id);
+  const step = findPlace(lesson, currentProgress(id));
   return step > 0 && step < lesson.steps.length;
 }
 
 function LessonCard({ id, lesson }: BuiltInLesson): ReactNode {
   const { title, goal, minutes, steps } = lesson;
-  const { step } = useProgress(id);
+  const step = findPlace(lesson, useProgress(id));
   const isFinished = step >= steps.length;
   const { chapter, picture } = describeLesson(id);
   const progress =

@@ -1,17 +1,11 @@
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
-import {
-  type PlaygroundDocument,
-  type RunSpec,
-  type ViewName,
-  viewNames,
-} from '../../content/schema/document.ts';
+import { type PlaygroundDocument, type ViewName, viewNames } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
-import { type CheckedAttempt, readAttempts } from './store/attempts.ts';
-import type { ChallengeResult } from './store/challenge.ts';
+import type { CheckedAttempt } from './store/attempts.ts';
 import { isResultMeasured } from './store/verdict.ts';
-import type { WorkEvent } from './store/work.ts';
+import type { StepWork, WorkEvent } from './store/work.ts';
 import { type PlaygroundController } from '../playground/store/controller.ts';
 import { type ChartGoals, ChartGoalsContext } from '../playground/charts/chartGoals.ts';
 import { TargetPicture } from '../playground/editors/pixels/TargetPicture.tsx';
@@ -36,11 +30,8 @@ interface PlaygroundStepProps {
   isConcealed: boolean;
   /** True from the answer until the reader is told the verdict. A change could contradict it, so none is allowed. */
   isWaiting: boolean;
-  attempts?: readonly CheckedAttempt[];
-  onChecked(settings: string, result: ChallengeResult): void;
-  wasSolved: boolean;
-  ownSolution?: RunSpec;
-  onSolved(run: RunSpec): void;
+  /** What the learner has done in the step. */
+  work: StepWork;
   onWork(event: WorkEvent): void;
   /** Shows the challenge's solution when it becomes true. */
   showsSolution?: boolean;
@@ -92,9 +83,9 @@ function offeredViews({ step, document, isConcealed, isWaiting }: PlaygroundStep
 
 /** A lesson step that runs a scenario: a restricted Playground, with the step's text and its challenge or exercise. */
 export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
-  const { controller, step, document, isConcealed, wasSolved, onSolved, onWork, children } = props;
+  const { controller, step, document, isConcealed, work, onWork, children } = props;
   const isLocked = isConcealed || props.isWaiting;
-  const attempts = step.challenge ? readAttempts(props.attempts, step.challenge) : [];
+  const wasSolved = work.isSolved === true;
   const challengeState = useChallenge(controller, step, document, props);
   // Opens the step's run, and runs again when the prediction is answered.
   const { value: isOpen, error } = useAsync(String(isConcealed), async () => {
@@ -120,7 +111,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           {...challengeState}
           challenge={step.challenge}
           wasSolved={wasSolved}
-          ownSolution={props.ownSolution}
+          ownSolution={work.solution}
           showsSolution={props.showsSolution}
           onWork={onWork}
         />
@@ -131,7 +122,6 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
           document={document}
           stepId={props.stepId}
           wasSolved={wasSolved}
-          onSolved={onSolved}
           onWork={onWork}
         />
       )}
@@ -149,7 +139,9 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
       </div>
     );
   return (
-    <ChartGoalsContext value={step.challenge && !isLocked ? toChartGoals(step.challenge, attempts) : null}>
+    <ChartGoalsContext
+      value={step.challenge && !isLocked ? toChartGoals(step.challenge, challengeState.attempts) : null}
+    >
       <Playground
         host={host}
         controller={controller}

@@ -3,6 +3,7 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { bringIntoView, takeFocus } from '../common/hostPage.ts';
 import { letterOf, type Prediction, type Step } from '../../teaching/lessons/lesson.ts';
 import { SKIPPED } from './store/progress.ts';
+import { type Answer, chosenText, findAnswer } from './store/work.ts';
 import { WithTerms } from '../help/WithTerms.tsx';
 import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
@@ -11,22 +12,24 @@ interface StepTextProps {
   step: Step;
   /** The lesson's goal, on its first step. */
   goal?: string;
-  answer: number | undefined;
+  answer: Answer;
   /** What to watch until the verdict is due. Absent once it is. */
   waitingText?: string;
   /** Next gives the answer without a choice, so the text needs no button for that. */
   revealsOnNext?: boolean;
-  onAnswer(answer: number | undefined): void;
+  onAnswer(answer: number): void;
   onSkip(): void;
 }
 
-function Verdict({ prediction, answer }: { prediction: Prediction; answer: number }): ReactNode {
-  const isCorrect = answer === prediction.answer;
+function Verdict({ prediction, answer }: { prediction: Prediction; answer: Answer }): ReactNode {
+  const position = findAnswer(answer, prediction);
+  const isCorrect = position === prediction.answer;
   return (
     <>
-      {!isCorrect && answer !== SKIPPED && (
+      {position === undefined && <p>You chose “{chosenText(answer)}”, which is no longer an option.</p>}
+      {position !== undefined && position !== SKIPPED && !isCorrect && (
         <p className="lesson-miss">
-          <X /> You chose: {prediction.options[answer]}
+          <X /> You chose: {chosenText(answer)}
         </p>
       )}
       <p ref={bringIntoView} className="lesson-success">
@@ -41,7 +44,7 @@ function Verdict({ prediction, answer }: { prediction: Prediction; answer: numbe
 
 interface OutcomeProps {
   prediction: Prediction;
-  answer: number;
+  answer: Answer;
   waitingText?: string;
 }
 
@@ -57,7 +60,7 @@ function Outcome({ prediction, answer, waitingText }: OutcomeProps): ReactNode {
       {waitingText === undefined && <Verdict prediction={prediction} answer={answer} />}
       {waitingText !== undefined && (
         <>
-          {answer !== SKIPPED && <p>You chose: {prediction.options[answer]}</p>}
+          {answer.answer !== SKIPPED && <p>You chose: {chosenText(answer)}</p>}
           <p className="muted">{waitingText}</p>
         </>
       )}
@@ -75,7 +78,7 @@ export function StepText({
   onAnswer,
   onSkip,
 }: StepTextProps): ReactNode {
-  const isAnswered = prediction !== undefined && answer !== undefined;
+  const isAnswered = prediction !== undefined && answer.answer !== undefined;
   const isWaiting = waitingText !== undefined;
   const isExplained = isAnswered && !isWaiting && Boolean(prediction.explanation);
   return (
@@ -98,11 +101,6 @@ export function StepText({
               {isWaiting && (
                 <button type="button" className="link" onClick={onSkip}>
                   Skip to the result
-                </button>
-              )}
-              {!isWaiting && (
-                <button type="button" className="link lesson-ask-again" onClick={() => onAnswer(undefined)}>
-                  Ask again
                 </button>
               )}
             </>

@@ -1,30 +1,37 @@
 import type { ReactNode } from 'react';
-import type { Lesson } from '../../teaching/lessons/lesson.ts';
 import { listedLessons } from '../../teaching/lessons/library/index.ts';
 import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../teaching/lessons/links.ts';
 import { listLessonExamples } from '../../teaching/gallery/chapters.ts';
 import { EntryLinks } from '../gallery/EntryLinks.tsx';
+import { HandIn } from './HandIn.tsx';
+import { EarlierLearners } from './Learners.tsx';
 import { PageHeading } from './PageHeading.tsx';
 import { Sources } from './Sources.tsx';
-
-interface SummaryProps {
-  id: string;
-  lesson: Lesson;
-  score: string;
-  onRestart(): void;
-  /** The form for handing in. */
-  children?: ReactNode;
-}
+import { describeScore, listOpenSteps } from './store/score.ts';
+import type { OpenedLesson } from './store/storedProgress.ts';
+import type { Learner } from './useLearner.ts';
 
 /** The last page of a lesson. */
-export function Summary({ id, lesson, score, onRestart, children }: SummaryProps): ReactNode {
+export function Summary({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
+  const { id, progressKey, lesson } = opened;
   const position = listedLessons.findIndex((entry) => entry.id === originalId(id));
   const next = position >= 0 ? listedLessons.at(position + 1) : undefined;
+  const openSteps = listOpenSteps(lesson, learner.progress);
   return (
     <div className="lesson-page lesson-document lesson-summary">
       <PageHeading>{lesson.takeaway ? 'Takeaway' : 'End of the lesson'}</PageHeading>
       <p className="lesson-text lesson-takeaway">{lesson.takeaway}</p>
-      <p>{score}</p>
+      <p>{describeScore(lesson, learner.progress)}</p>
+      {openSteps.length > 0 && (
+        <div className="lesson-open" role="group" aria-label="Still open">
+          <strong>Still open:</strong>
+          {openSteps.map((index) => (
+            <button key={index} type="button" className="link" onClick={() => learner.goTo(index)}>
+              {index + 1}. {lesson.steps[index].title}
+            </button>
+          ))}
+        </div>
+      )}
       <div className="share-row">
         {next && (
           <a
@@ -37,11 +44,14 @@ export function Summary({ id, lesson, score, onRestart, children }: SummaryProps
         <a className="button" href="#lessons">
           All lessons
         </a>
-        <button type="button" className="button" onClick={onRestart}>
-          Start over
-        </button>
+        {!learner.isInDoubt && (
+          <button type="button" className="button" onClick={learner.startAfresh}>
+            Start afresh
+          </button>
+        )}
+        <EarlierLearners progressKey={progressKey} learner={learner} />
       </div>
-      {children}
+      <HandIn opened={opened} learner={learner} />
       <EntryLinks label="Examples of this lesson" entries={listLessonExamples(originalId(id))} />
       <Sources sources={lesson.sources} />
     </div>

@@ -2,11 +2,12 @@ import { useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
+import { type CheckedAttempt, withAttempt } from './store/attempts.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
 import { applyChanges, type Changes, changesOf } from './store/changes.ts';
 import { runAdjustments, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
-import type { WorkEvent } from './store/work.ts';
+import type { StepWork, WorkEvent } from './store/work.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { showError } from '../common/store/errors.ts';
@@ -18,19 +19,18 @@ export interface ChallengeState {
   /** Absent before the first check, and once the run has changed. */
   result?: ChallengeResult;
   isChecking: boolean;
+  /** The learner's own, and then the lesson's solution if it was the last to be checked. */
+  attempts: readonly CheckedAttempt[];
   /** Whether the learner has checked a change of their own, or has checked twice. */
   hasTried: boolean;
   check(challenge: Challenge): void;
   /** Shows and checks a solution that the learner found earlier. */
-  restore(challenge: Challenge, run: RunSpec): void;
+  restore(challenge: Challenge, solution: Changes): void;
   showSolution(challenge: Challenge): void;
 }
 
-interface ChallengeListeners {
-  onSolved(run: RunSpec): void;
-  /** Called for every check, with how its settings differ from the step's. */
-  onChecked(settings: string, result: ChallengeResult): void;
-  /** Called for what the learner hands in. */
+interface ChallengeRecord {
+  work: StepWork;
   onWork(event: WorkEvent): void;
 }
 
@@ -69,9 +69,9 @@ export function useChallenge(
   controller: PlaygroundController,
   step: Step,
   start: PlaygroundDocument,
-  { onSolved, onChecked, onWork }: ChallengeListeners,
+  { work: { attempts = [] }, onWork }: ChallengeRecord,
 ): ChallengeState {
-  const [checked, setChecked] = useState<{ run: RunSpec; result: ChallengeResult }>();
+  const [checked, setChecked] = useState<{ run: RunSpec; settings: string; result: ChallengeResult }>();
   const [isChecking, setChecking] = useState(false);
   // A step's text may ask for one check of the unchanged run, which is not yet a try.
   const [checks, setChecks] = useState(0);
@@ -99,11 +99,13 @@ export function useChallenge(
     const signal = replaceRequest();
     const { catalog } = controller.state;
     const shown = documentWith(controller, attempt);
+    const settings = describeAttempt(catalog, attempt, start);
     const holdsPlayhead = involvesActions(challenge, attempt);
     const time = holdsPlayhead ? controller.clock.time : challenge.seconds;
     async function checkAndRecord(): Promise<ChallengeResult> {
       const result = await runCheck(challenge, attempt, catalog, signal);
-      notifyListeners(attempt, describeAttempt(catalog, attempt, start), result, ownChanges);
+      // Only the learner's own attempts are handed in, or count as solving the challenge.
+      if (ownChanges) onWork({ kind: 'checked', settings, result, changes: ownChanges });
       return result;
     }
     setChecking(true);
@@ -115,7 +117,7 @@ export function useChallenge(
       signal.throwIfAborted();
       if (!isOnScreen.current) return;
       markIfAtEnd(controller, shown);
-      setChecked({ run: attempt, result });
+      setChecked({ run: attempt, settings, result });
       // The check can finish before the run on screen, which must catch up so that it agrees with the result.
       if (result.isSolved && holdsPlayhead) await skipToTime(controller, challenge.seconds);
       else await waitForRunToReachPlayhead(controller);
@@ -124,18 +126,6 @@ export function useChallenge(
     }
     // After a cancellation, `isChecking` belongs to the newer check.
     if (!signal.aborted) setChecking(false);
-  }
-
-  /** Only the learner's own attempts are handed in, or count as solving the challenge. */
-  function notifyListeners(
-    attempt: Attempt,
-    settings: string,
-    result: ChallengeResult,
-    ownChanges?: Changes,
-  ): void {
-    if (ownChanges) onWork({ kind: 'checked', settings, result, changes: ownChanges });
-    onChecked(settings, result);
-    if (ownChanges && result.isSolved) onSolved({ scenario: attempt.scenario, commands: attempt.commands });
   }
 
   /** Whatever the learner changed by other routes than the step's controls is put back. */
@@ -168,9 +158,12 @@ export function useChallenge(
   return {
     result: isCurrent && !isChecking ? checked.result : undefined,
     isChecking,
+    attempts: checked ? withAttempt(attempts, checked.settings, checked.result) : attempts,
     hasTried: hasCheckedChange || checks > 1,
     check,
-    restore: (challenge, run) => void evaluate(challenge, attemptOf(start, run)),
+    // A stored solution already has its adjustments.
+    restore: (challenge, solution) =>
+      void evaluate(challenge, applyChanges(step, start, solution, solution.set)),
     showSolution,
   };
 }

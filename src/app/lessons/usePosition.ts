@@ -1,8 +1,10 @@
-import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useMemo } from 'react';
+import { useStore } from 'zustand';
 import { lessonLink } from '../../teaching/lessons/links.ts';
 import { type Direction, listenToClicker } from '../common/store/clicker.ts';
 import { showNotice } from '../common/store/notices.ts';
-import { navigate, replaceHash } from '../common/store/route.ts';
+import { navigate, replaceHash, routeStore } from '../common/store/route.ts';
+import { findPlace } from './store/progress.ts';
 import { currentProgress, type OpenedLesson, updateProgress } from './store/storedProgress.ts';
 
 /** Moves between steps with a clicker or the arrow keys. */
@@ -17,6 +19,9 @@ export interface PlayerProps extends OpenedLesson {
   page?: string;
 }
 
+/** The state of a history entry that the reader has had on screen, or has made by moving between steps. */
+export const LESSON_ENTRY = { isInLesson: true };
+
 /** The index of the page on screen, kept in the URL and in the reader's progress. The summary follows the last step. */
 export function usePosition({
   id,
@@ -25,9 +30,11 @@ export function usePosition({
   page,
 }: PlayerProps): [number, (index: number) => void] {
   const { steps, tour } = lesson;
+  const visit = useStore(routeStore, (route) => route.visit);
   const numbers = steps.map((_, index) => index + 1);
   const pages = tour ? numbers : [...numbers, 'summary' as const];
-  const [saved] = useState(() => currentProgress(progressKey).step);
+  // oxlint-disable-next-line react/exhaustive-deps -- a link resumes once, and does not follow another tab
+  const saved = useMemo(() => findPlace(lesson, currentProgress(progressKey)), [lesson, progressKey, visit]);
   const namedIndex = pages.findIndex((name) => String(name) === page);
   const isNamed = namedIndex >= 0;
   // A finished lesson starts again.
@@ -37,16 +44,17 @@ export function usePosition({
   // A tour has no summary, and is finished on its last step.
   const reached = index === pages.length - 1 ? steps.length : index;
   useEffect(() => {
-    if (currentProgress(progressKey).step !== reached)
-      updateProgress({ id, progressKey, lesson }, () => ({ step: reached }));
+    if (findPlace(lesson, currentProgress(progressKey)) === reached) return;
+    updateProgress({ id, progressKey, lesson }, () => ({ step: reached, stepId: undefined }));
   }, [id, progressKey, lesson, reached]);
   useEffect(() => {
     if (isNamed) return;
     replaceHash(link);
     if (page) showNotice({ id: 'lesson-step', text: `This lesson has no step “${page.slice(0, 20)}”.` });
-  }, [isNamed, link, page]);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the same link may be opened again
+  }, [isNamed, link, page, visit]);
   const goTo = (target: number): void => {
-    if (target >= 0 && target < pages.length) navigate(lessonLink(id, pages[target]));
+    if (target >= 0 && target < pages.length) navigate(lessonLink(id, pages[target]), LESSON_ENTRY);
   };
   return [index, goTo];
 }

@@ -15,7 +15,7 @@ const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/st
 const { inheritProgress } = await import('../../../src/app/lessons/store/inheritProgress.ts');
 const { formerProgressKey } = await import('../../../src/app/lessons/store/progress.ts');
 const { encodeResultFile, readResult } = await import('../../../src/app/lessons/store/resultFile.ts');
-const { beginSitting } = await import('../../../src/app/lessons/store/sitting.ts');
+const { recordWork } = await import('../../../src/app/lessons/store/learner.ts');
 const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
 const { workOf } = await import('../../../src/app/lessons/store/work.ts');
 
@@ -24,6 +24,8 @@ const lesson: Lesson = { title: 'Quorums', steps: ['A', 'B', 'C'].map((title) =>
 const draftOf = (id: string) => new Map(drafts.listDrafts()).get(id) ?? expect.unreachable('No draft.');
 const titlesOf = (id: string) => draftOf(id).lesson.steps.map(({ title }) => title);
 const takeNoticeAction = () => noticeStore.getState().notices.at(-1)?.action?.run();
+const answerIn = (id: string) => (index: number, answer: number) =>
+  recordWork({ id, progressKey: id, lesson }, index, { kind: 'answered', answer });
 
 beforeEach(() => noticeStore.setState({ notices: [] }));
 
@@ -129,7 +131,7 @@ describe('what release 0.14 stored', () => {
 });
 
 it('a look at the answers as someone else leaves a remark after going back', () => {
-  const { answer } = beginSitting({ id: 'look', progressKey: 'look', lesson }, false);
+  const answer = answerIn('look');
   answer(0, 0);
   const own = learners.currentLearner('look');
   learners.switchLearner('look');
@@ -147,7 +149,7 @@ it('a look at the answers as someone else leaves a remark after going back', () 
 });
 
 it('deleting progress does not reset the number of starts', () => {
-  const { answer } = beginSitting({ id: 'own', progressKey: 'own', lesson }, false);
+  const answer = answerIn('own');
   answer(0, 0);
   learners.progressWork.remove(learners.currentLearner('own'));
   answer(0, 1);

@@ -1,7 +1,13 @@
-/** Draws a class and a lecturer who edits in between, and compares the gradebook with a plain model of what each did. */
+/**
+ * Draws a class that presses whatever the screen offers, and a lecturer who edits in between. Each file is compared
+ * with what its student last saw, and the gradebook with a plain model of what was done.
+ */
 import { range } from 'd3';
 import { expect, it } from 'vitest';
 import { Chance } from '../../../src/engine/math/chance.ts';
+import type { StudentResult } from '../../../src/app/lessons/store/resultFile.ts';
+import type { OpenedLesson } from '../../../src/app/lessons/store/storedProgress.ts';
+import type { WorkEvent } from '../../../src/app/lessons/store/work.ts';
 import { type Lesson, type Step, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
 import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLessonFile, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
@@ -14,13 +20,12 @@ const { toGradebook } = await import('../../../src/app/lessons/results/store/gra
 const { verifySolution } = await import('../../../src/app/lessons/results/store/verify.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
 const versions = await import('../../../src/app/lessons/store/handedOut.ts');
-const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
+const learner = await import('../../../src/app/lessons/store/learner.ts');
 const { openLesson, packLessonFile } = await import('../../../src/app/lessons/store/openLesson.ts');
-const { SKIPPED } = await import('../../../src/app/lessons/store/progress.ts');
-const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
-const { beginSitting } = await import('../../../src/app/lessons/store/sitting.ts');
+const { findPlace, SKIPPED } = await import('../../../src/app/lessons/store/progress.ts');
+const { listOpenSteps } = await import('../../../src/app/lessons/store/score.ts');
 const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
-const { shownAnswer, workOf } = await import('../../../src/app/lessons/store/work.ts');
+const { chosenText, workOf } = await import('../../../src/app/lessons/store/work.ts');
 
 const pick = <T>(chance: Chance, options: readonly T[]): T => options[chance.below(options.length)];
 
@@ -120,90 +125,133 @@ class Lecturer {
   }
 }
 
-/** What a student did in one step. */
+/** What was done in one step. */
 interface Deeds {
   firstAnswers: Map<string, string | undefined>;
-  /** What the step may show as chosen, by question. */
-  chosen: Map<string, (string | undefined)[]>;
   isSolved: boolean;
   wasHelped: boolean;
 }
 
+/** The model of one learner's record. Whoever continues it adds to it. */
+interface Sheet {
+  /** By the step's title. */
+  deeds: Map<string, Deeds>;
+  /** The title of the step that was on screen last. */
+  place?: string;
+}
+
+const sheets = new WeakMap<Computer, Map<string, Sheet>>();
+
+/** What the lesson's steps show of the present learner. */
+const readScreen = ({ progressKey, lesson }: OpenedLesson) =>
+  workOf(lesson, learners.currentProgress(progressKey)).steps.slice(0, lesson.steps.length);
+
+const describeStep = (work: StudentResult['steps'][number]) => ({
+  option: work.answer === SKIPPED ? 'Revealed' : chosenText(work),
+  isSolved: work.isSolved === true,
+});
+
 class Student {
-  readonly deeds = new Map<string, Deeds>();
-  /** The questions for which the page showed an option that the student did not choose. */
-  readonly wronglyShown: string[] = [];
-  private learner?: string;
+  /** What was handed in last, and what had been done by then. */
+  file?: File;
+  /** What the page showed or wrote, each beside what it should have. */
+  readonly checks: [actual: unknown, expected: unknown][] = [];
+  private deeds = new Map<string, Deeds>();
   readonly name: string;
   private readonly computer: Computer;
 
   constructor(name: string, computer: Computer) {
     this.name = name;
     this.computer = computer;
+    if (!sheets.has(computer)) sheets.set(computer, new Map());
+  }
+
+  private sheetOf({ progressKey, lesson }: OpenedLesson): Sheet {
+    const all = sheets.get(this.computer)!;
+    const id = learners.currentLearner(progressKey);
+    const sheet: Sheet = all.get(id) ?? { deeds: new Map() };
+    all.set(id, sheet);
+    for (const { title } of lesson.steps)
+      if (!sheet.deeds.has(title))
+        sheet.deeds.set(title, { firstAnswers: new Map(), isSolved: false, wasHelped: false });
+    return sheet;
   }
 
   /** Opens any version that was handed out, by its link or its file, as the student's or the teacher's copy. */
-  async open(chance: Chance, lecturer: Lecturer) {
+  private async open(chance: Chance, lecturer: Lecturer): Promise<OpenedLesson> {
     sitAt(this.computer);
     const version = pick(chance, lecturer.handedOut);
     const copy = pick(chance, [version, toStudentCopy(version)]);
     const file = new File([encodeLessonFile(copy)], 'lesson.json');
-    const opened = await openLesson(chance.flip(0.5) ? packLesson(copy) : await packLessonFile(file));
-    if (learners.currentLearner(opened.progressKey) !== this.learner)
-      learners.switchLearner(opened.progressKey, this.learner);
-    this.learner ??= learners.currentLearner(opened.progressKey);
-    for (const { title } of version.steps)
-      if (!this.deeds.has(title))
-        this.deeds.set(title, {
-          firstAnswers: new Map(),
-          chosen: new Map(),
-          isSolved: false,
-          wasHelped: false,
-        });
-    return opened;
+    return openLesson(chance.flip(0.5) ? packLesson(copy) : await packLessonFile(file));
   }
 
+  /** Presses Continue, Start afresh or Go back to, of which the screen then shows the outcome. */
+  private chooseLearner(chance: Chance, opened: OpenedLesson): void {
+    const { progressKey, lesson } = opened;
+    const earlier = learners.listLearners(progressKey);
+    if (chance.flip(0.4)) {
+      learner.startAfresh(opened);
+      this.checks.push([
+        listOpenSteps(lesson, learners.currentProgress(progressKey)),
+        range(lesson.steps.length),
+      ]);
+    } else if (earlier.length > 0 && chance.flip(0.5))
+      learners.switchLearner(progressKey, pick(chance, earlier)[0]);
+  }
+
+  private workOnStep(chance: Chance, opened: OpenedLesson, index: number): void {
+    const step = opened.lesson.steps[index];
+    const sheet = this.sheetOf(opened);
+    const deeds = sheet.deeds.get(step.title)!;
+    const record = (event: WorkEvent) => learner.recordWork(opened, index, event);
+    learners.updateProgress(opened, () => ({ step: index, stepId: undefined }));
+    sheet.place = step.title;
+    if (readScreen(opened)[index].answer === undefined && chance.flip(0.6)) {
+      const answer = chance.flip(0.2) ? SKIPPED : chance.below(3);
+      record({ kind: 'answered', answer });
+      deeds.firstAnswers.set(questionOf(step), optionOf(step, answer));
+    }
+    if (chance.flip(0.15)) {
+      record({ kind: pick(chance, ['sawHint', 'sawSolution'] as const) });
+      deeds.wasHelped ||= !deeds.isSolved;
+    }
+    if (chance.flip(0.5)) return;
+    const agents = 10 + chance.below(20);
+    const isSolved = isEnough(step, agents);
+    const result = { isSolved, goals: [{ value: agents, isMet: isSolved }] };
+    record({ kind: 'checked', settings: '', result, changes: { set: { agents }, actions: [] } });
+    deeds.isSolved ||= isSolved;
+  }
+
+  /** Works on some steps, and hands in. */
   async work(chance: Chance, lecturer: Lecturer): Promise<void> {
     const opened = await this.open(chance, lecturer);
-    const isPresenting = chance.flip(0.4);
-    const sitting = beginSitting(opened, isPresenting);
-    for (const [index, step] of opened.lesson.steps.entries()) {
-      const deeds = this.deeds.get(step.title)!;
-      const question = questionOf(step);
-      const shown = () =>
-        optionOf(step, shownAnswer(opened.lesson, learners.currentProgress(opened.progressKey), index));
-      const chosen = deeds.chosen.get(question) ?? [];
-      if (![undefined, ...chosen].includes(shown())) this.wronglyShown.push(question);
-      const choice = chance.flip(0.2) ? SKIPPED : chance.below(3);
-      if (index === 0 || chance.flip(0.5)) {
-        sitting.answer(index, choice);
-        if (!deeds.firstAnswers.has(question)) deeds.firstAnswers.set(question, optionOf(step, choice));
-        deeds.chosen.set(question, [...chosen, optionOf(step, choice)]);
-        if (!isPresenting && shown() !== optionOf(step, choice)) this.wronglyShown.push(question);
-      }
-      if (chance.flip(0.15)) {
-        sitting.record(index, { kind: pick(chance, ['sawHint', 'sawSolution'] as const) });
-        deeds.wasHelped ||= !deeds.isSolved;
-      }
-      if (chance.flip(0.5)) continue;
-      const agents = 10 + chance.below(20);
-      const isSolved = isEnough(step, agents);
-      const result = { isSolved, goals: [{ value: agents, isMet: isSolved }] };
-      sitting.record(index, {
-        kind: 'checked',
-        settings: '',
-        result,
-        changes: { set: { agents }, actions: [] },
-      });
-      deeds.isSolved ||= isSolved;
+    const { progressKey, lesson } = opened;
+    const { steps } = lesson;
+    const { place } = sheets.get(this.computer)?.get(learners.currentLearner(progressKey)) ?? {};
+    const resumed = steps[findPlace(lesson, learners.currentProgress(progressKey))];
+    if (steps.some(({ title }) => title === place)) this.checks.push([resumed.title, place]);
+    this.chooseLearner(chance, opened);
+    for (const _ of steps) {
+      if (chance.flip(0.1)) this.chooseLearner(chance, opened);
+      this.workOnStep(chance, opened, chance.below(steps.length));
     }
-    if (chance.flip(0.2)) sitting.startOver();
-  }
 
-  async handIn(chance: Chance, lecturer: Lecturer): Promise<File> {
-    const { progressKey, lesson } = await this.open(chance, lecturer);
-    const work = workOf(lesson, learners.currentProgress(progressKey));
-    return new File([encodeResultFile(this.name, identifyLesson(lesson), work)], this.name);
+    const { deeds } = this.sheetOf(opened);
+    const seen = readScreen(opened).map(describeStep);
+    this.checks.push([
+      seen,
+      steps.map((step) => {
+        const { firstAnswers, isSolved } = deeds.get(step.title)!;
+        return { option: firstAnswers.get(questionOf(step)), isSolved };
+      }),
+    ]);
+    const text = learner.handIn(opened, this.name);
+    const result: StudentResult = JSON.parse(text);
+    this.checks.push([result.steps.slice(0, steps.length).map(describeStep), seen]);
+    this.file = new File([text], this.name);
+    this.deeds = structuredClone(deeds);
   }
 
   /** An answer to the present question counts, or else one to an earlier question. An unseen step does not. */
@@ -250,22 +298,24 @@ async function grade(files: readonly File[]) {
   return rows.map((row) => ({ name: row[0], correct: row[1], solved: row[2], outOf: row.slice(-3, -1) }));
 }
 
-it.each(range(1, 31))('the gradebook equals what each student did, with seed %i', async (seed) => {
-  const chance = new Chance(seed, 'class');
-  const lecturer = new Lecturer();
-  const lab: Computer = {};
-  const students = range(5).map((n) => new Student(`Student ${n}`, chance.flip(0.6) ? lab : {}));
-  for (const student of [...students, ...range(10).map(() => pick(chance, students))]) {
-    await student.work(chance, lecturer);
-    if (chance.flip(0.4)) lecturer.edit(chance);
-  }
-  expect(students.flatMap(({ wronglyShown }) => wronglyShown)).toEqual([]);
-  const files: File[] = [];
-  for (const student of students) files.push(await student.handIn(chance, lecturer));
-  sitAt(lecturer.computer);
-  const expected = students.map((student) => student.expectedRow(lecturer));
-  expect(await grade(files)).toEqual(expected);
-  sitAt({});
-  const lessonFiles = lecturer.handedOut.map((version) => new File([encodeLessonFile(version)], 'lesson'));
-  expect(await grade([...files, ...lessonFiles.toReversed()])).toEqual(expected);
-});
+it.each(range(1, 31))(
+  'each file and the gradebook equal what the students saw and did, with seed %i',
+  async (seed) => {
+    const chance = new Chance(seed, 'class');
+    const lecturer = new Lecturer();
+    const lab: Computer = {};
+    const students = range(5).map((n) => new Student(`Student ${n}`, chance.flip(0.6) ? lab : {}));
+    for (const student of [...students, ...range(10).map(() => pick(chance, students))]) {
+      await student.work(chance, lecturer);
+      if (chance.flip(0.4)) lecturer.edit(chance);
+    }
+    for (const [actual, wanted] of students.flatMap(({ checks }) => checks)) expect(actual).toEqual(wanted);
+    const files = students.map(({ file }) => file!);
+    sitAt(lecturer.computer);
+    const expected = students.map((student) => student.expectedRow(lecturer));
+    expect(await grade(files)).toEqual(expected);
+    sitAt({});
+    const lessonFiles = lecturer.handedOut.map((version) => new File([encodeLessonFile(version)], 'lesson'));
+    expect(await grade([...files, ...lessonFiles.toReversed()])).toEqual(expected);
+  },
+);

@@ -45,7 +45,7 @@ const { adoptFormerRecords } = await import('../../../src/app/common/store/work/
 const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
 const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
 const { readDraft } = await import('../../../src/app/lessons/store/drafts.ts');
-const { shownAnswer, workOf } = await import('../../../src/app/lessons/store/work.ts');
+const { workOf } = await import('../../../src/app/lessons/store/work.ts');
 const { classStore, closeResults } = await import('../../../src/app/lessons/results/store/classResults.ts');
 
 const plain: PlaygroundDocument = { scenario: gossip, commands: [], pinned: [], view: {} };
@@ -164,7 +164,7 @@ describe('a lesson of release 0.14 that is shared again', () => {
   async function expectProgress(studentId: string): Promise<void> {
     const { progressKey, lesson } = await openLesson(studentId);
     expect(currentProgress(progressKey).step).toBe(1);
-    expect(shownAnswer(lesson, currentProgress(progressKey), 0)).toBe(1);
+    expect(workOf(lesson, currentProgress(progressKey)).steps[0].answer).toBe(1);
   }
 
   it('keeps a student’s progress when its draft has gained ids', async () => {
@@ -198,7 +198,7 @@ it('the lesson on attempts keeps the answers to its question on debate, which wa
   });
   await adoptFormerRecords();
   const progress = currentProgress('attempts');
-  expect(shownAnswer(lesson, progress, at)).toBe(1);
+  expect(workOf(lesson, progress).steps[at].answer).toBe(1);
 
   await routeFiles([
     new File([encodeResultFile('Before', identifyLesson(former), work)], 'before.json'),

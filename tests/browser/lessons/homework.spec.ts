@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { identifyLesson } from '../../../src/app/lessons/store/identity.ts';
 import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
-import { toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
+import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
 import { encodeLessonFile, lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
@@ -18,34 +18,77 @@ async function handIn(app: LessonDriver, name: string): Promise<string> {
 
 const stepsIn = (path: string) => JSON.parse(readFileSync(path, 'utf8')).steps;
 
-test('what a student does in Present is handed in, and the next presentation starts afresh', async ({
+const quiz = (...titles: string[]) => ({
+  id: 'quiz',
+  title: 'Quiz',
+  steps: titles.map((title) => ({
+    id: title,
+    title,
+    question: 'gossip',
+    prediction: { id: title, prompt: `${title}?`, options: ['Right', 'Wrong'], answer: 0 },
+  })),
+});
+const linkTo = (lesson: Lesson) => lessonLink(packLesson(toStudentCopy(lesson)));
+
+async function answerBoth(app: LessonDriver, option: string): Promise<void> {
+  for (const index of [0, 1]) {
+    await app.picker('Lesson step').selectOption({ index });
+    await expect(app.stepTitle).toHaveText('AB'[index]);
+    await app.press(option);
+  }
+}
+
+test('a second student starts afresh, also in Present, and hands in only their own answers', async ({
   app,
   lab,
   page,
 }) => {
-  await lab.open('lessons/student.gossip/1');
-  await app.press('Present');
-  await app.press(RIGHT);
-  await app.picker('Lesson step').selectOption({ index: 4 });
-  await app.press('Hint');
-  await app.press('Next');
-  await expect(app.picker('Lesson step')).toHaveValue('5');
-  await app.picker('Lesson step').selectOption('Summary');
-  await expect(page.getByText('You predicted 1 of 1 correctly.')).toBeVisible();
-  await app.stopPresenting();
-  expect(stepsIn(await handIn(app, 'Student 1'))).toMatchObject([
-    { answer: 0 },
-    {},
-    {},
-    {},
-    { sawHint: true },
-    {},
-  ]);
+  const link = linkTo(quiz('A', 'B'));
+  const question = app.group('Earlier answers');
+  await lab.open(link);
+  await answerBoth(app, 'Wrong');
+  await handIn(app, 'Student 1');
+  await page.reload();
+  await app.input('Your name').fill('Student 2');
+  await expect(question).toBeHidden();
+  await app.press('Download result file');
+  await expect(page.getByRole('alert')).toContainText('handed in as Student 1');
 
+  await page.goto(page.url());
+  await app.press('Continue as Student 1');
+  await lab.open(link);
+  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
+  await app.press('Continue as Student 1');
+  await app.press('Next');
+  await page.goBack();
+  await expect(question).toBeHidden();
   await app.press('Present');
-  await expect(page.getByText(/You predicted/)).toBeHidden();
-  await app.picker('Lesson step').selectOption({ index: 0 });
-  await expect(app.button(RIGHT)).toBeVisible();
+  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
+  await app.press('Start afresh');
+  await answerBoth(app, 'Right');
+  expect(stepsIn(await handIn(app, 'Student 2'))).toMatchObject([{ answer: 0 }, { answer: 0 }]);
+  await expect(page.getByText('You predicted 2 of 2 correctly.')).toBeVisible();
+  await expect(app.picker('Go back to')).toContainText('the answers of Student 1');
+
+  await app.press('Start afresh');
+  await answerBoth(app, 'Wrong');
+  expect(stepsIn(await handIn(app, 'Student 3'))).toMatchObject([{ answer: 1 }, { answer: 1 }]);
+  await expect(page.getByText('You predicted 0 of 2 correctly.')).toBeVisible();
+});
+
+test('a student resumes at her step after it has moved, and the summary lists what is open', async ({
+  app,
+  lab,
+}) => {
+  await lab.open(linkTo(quiz('A', 'B')));
+  await app.press('Right');
+  await app.picker('Lesson step').selectOption({ index: 1 });
+  await expect(app.stepTitle).toHaveText('B');
+  await lab.open(linkTo(quiz('B', 'A')));
+  await expect(app.picker('Lesson step')).toHaveValue('0');
+  await expect(app.stepTitle).toHaveText('B');
+  await app.picker('Lesson step').selectOption('Summary');
+  await expect(app.group('Still open').getByRole('button')).toHaveText(['1. B']);
 });
 
 test('two students share a browser, and are graded after a typo is mended', async ({ app, lab, page }) => {
@@ -66,9 +109,9 @@ test('two students share a browser, and are graded after a typo is mended', asyn
   const first = await handIn(app, 'Student 1');
   await lab.open('lessons');
   await page.locator('input[type=file]').setInputFiles(studentsFile);
-  await expect(app.group('Learner')).toContainText('These are the answers of Student 1.');
+  await expect(app.group('Earlier answers')).toContainText('Continue as Student 1');
   expect(await findings(page)).toEqual([]);
-  await app.press('Start as someone else');
+  await app.press('Start afresh');
   await app.press('About 40 seconds');
   const second = await handIn(app, 'Student 2');
 
@@ -176,7 +219,7 @@ test('the tour keeps a guess and its place, and its ending counts the guesses', 
   await lab.open('lessons');
   await page.reload();
   await page.getByRole('link', { name: 'Take the tour' }).click();
-  await expect(app.group('Your guess').getByRole('button', { pressed: true })).toHaveText(guess);
+  await expect(app.group('Your guess')).toContainText(`You guessed right: ${guess}`);
   await lab.open(`lessons/when-and-why/${steps.length}`);
   await expect(async () => {
     await page.keyboard.press('PageDown');

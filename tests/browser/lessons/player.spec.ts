@@ -80,7 +80,7 @@ test('Present is full screen and large, follows a clicker and shows a QR code of
   expect(await fontSize()).toBeGreaterThan(1.2 * normalSize);
 });
 
-test('the class sees no rehearsal answers or notes, and a clicker reveals a question', {
+test('a class that starts afresh sees no rehearsal answers or notes, and a clicker reveals a question', {
   tag: '@all',
 }, async ({ app, lab, page }) => {
   const prediction = { prompt: 'Which?', options: ['Sooner', 'Later'], answer: 0 };
@@ -89,16 +89,16 @@ test('the class sees no rehearsal answers or notes, and a clicker reveals a ques
   );
   await app.press('Later');
   await app.press('Present');
+  await app.press('Start afresh');
   await expect(app.button('Sooner')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(app.picture).toBeVisible();
   await expect(page.getByRole('heading', { level: 1 })).toHaveCount(1);
   await app.press('Exit');
-  await expect(page.getByText('You chose: Later')).toBeVisible();
 
   await app.press('Share');
   await page.goto(await app.input('Link').inputValue());
-  await app.press('Start as someone else');
+  await app.press('Start afresh');
   await expect(app.button('Sooner')).toBeVisible();
   await expect(page.getByText(/^(Teacher’s notes|Edit)$/)).toHaveCount(0);
   await lab.open('lessons/student.gossip/summary');
@@ -168,7 +168,10 @@ test('a term that appears under a resting pointer is defined only once the point
   await expect(app.picture).toBeVisible();
   await answerByKeyboard();
   await term.hover();
-  await app.button('Ask again').press('Enter');
+  await app.picker('Lesson step').selectOption('Summary');
+  await app.press('Start afresh');
+  await lab.open('lessons/robustness/5');
+  await expect(app.picture).toBeVisible();
   await expect(app.button('Play')).toBeHidden();
   await answerByKeyboard();
   await expect(term.and(page.locator(':hover'))).toBeVisible();

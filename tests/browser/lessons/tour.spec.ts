@@ -142,6 +142,45 @@ test('the curve grows under the finger, and a guess stays beside the answer', as
   expect(await findings(page)).toEqual([]);
 });
 
+test('Back shows a guess’s result, and the next class sees the curves as the first did', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const plot = curveOf(page).locator('.viz-layer');
+  async function visit(number: number): Promise<string | null> {
+    await app.press(`Step ${number}: ${steps[number - 1].title}`);
+    await expect(page.locator('.tour-stage:not([inert])')).toHaveAttribute('data-step', String(number));
+    await expect(curveOf(page)).toHaveAttribute('aria-busy', 'false');
+    return plot.locator('> svg > path').last().getAttribute('d');
+  }
+  async function presentToStep3(): Promise<(string | null)[]> {
+    const curves = [];
+    for (const number of [1, 2, 3]) {
+      curves.push(await visit(number));
+      await (number === 2 ? app.press('Much better') : page.keyboard.press('PageDown'));
+      await expect(effectOf(page)).not.toBeEmpty();
+    }
+    return curves;
+  }
+  await page.setViewportSize({ width: 1280, height: 800 });
+  await lab.open('lessons/when-and-why/1');
+  await app.press('Present');
+  const first = await presentToStep3();
+
+  await app.press('Back');
+  await expect(app.group('Your guess')).toContainText('You guessed wrong: Much better');
+  await expect(app.group('Your guess')).toHaveAttribute('data-open', 'false');
+  await expect(app.button('Watch again')).toBeVisible();
+  // Without a new start, a step that had no guess is as it first was.
+  expect(await visit(1)).toBe(first[0]);
+
+  await app.stopPresenting();
+  await app.press('Present');
+  await app.press('Start afresh');
+  expect(await presentToStep3()).toEqual(first);
+});
+
 test('Next says what it will do, and shows the closing sentence before it moves on', { tag: '@all' }, async ({
   app,
   lab,

@@ -111,11 +111,11 @@ export function startRouting(): void {
   readLocation();
 }
 
-/** Opens a fragment and adds a history entry, as clicking a link does. */
-export function navigate(hash: string): void {
+/** Opens a fragment and adds a history entry with that `state`, as clicking a link does. */
+export function navigate(hash: string, state: object | null = null): void {
   const target = `#${withoutHashSign(hash)}`;
   writePending();
-  if (target === location.hash || updateHistory('pushState', null, target)) readLocation();
+  if (target === location.hash || updateHistory('pushState', state, target)) readLocation();
   else location.hash = target;
 }
 

@@ -8,17 +8,15 @@ import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
 import { StepText } from '../StepText.tsx';
-import { type CheckedAttempt, withAttempt } from '../store/attempts.ts';
+import { type CheckedAttempt, readAttempts, withAttempt } from '../store/attempts.ts';
 import { toSolution } from '../store/changes.ts';
-import type { WorkEvent } from '../store/work.ts';
+import type { Answer, WorkEvent } from '../store/work.ts';
 import { useStepAction } from '../useStepAction.ts';
 import { useVerdict } from '../useVerdict.ts';
 import '../player.css';
 
 /** Keeps an exercise's preview apart from the code of any lesson. */
 const PREVIEW_ID = 'preview';
-
-const ignore = (): void => {};
 
 interface StepPreviewProps {
   step: Step;
@@ -35,21 +33,23 @@ function completePart(challenge: Challenge | undefined): Challenge | undefined {
 export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const { playground, prediction, challenge } = step;
   const [controller] = useState(() => new PlaygroundController({ hasGivenStart: true }));
-  const [answer, setAnswer] = useState<number>();
+  const [answer, setAnswer] = useState<Answer>({});
   const [attempts, setAttempts] = useState<readonly CheckedAttempt[]>([]);
   const [solution, setSolution] = useState<Solution>();
   const verdict = useVerdict(controller, step, PREVIEW_ID);
-  const isConcealed = prediction !== undefined && answer === undefined;
+  const isConcealed = prediction !== undefined && answer.answer === undefined;
   const isWaiting = prediction !== undefined && !isConcealed && verdict.isPending;
   const action = useStepAction(controller, step, String(isConcealed));
   const shown = { ...step, challenge: completePart(challenge) };
 
-  function choose(choice: number | undefined): void {
-    if (choice !== undefined) verdict.withhold();
-    setAnswer(choice);
+  function choose(choice: number): void {
+    verdict.withhold();
+    setAnswer({ answer: choice, options: prediction?.options });
   }
-  function offerSolution(event: WorkEvent): void {
-    if (event.kind === 'checked') setSolution(event.result.isSolved ? toSolution(event.changes) : undefined);
+  function recordCheck(event: WorkEvent): void {
+    if (event.kind !== 'checked') return;
+    setAttempts((old) => withAttempt(old, event.settings, event.result));
+    setSolution(event.result.isSolved ? toSolution(event.changes) : undefined);
   }
   const text = (
     <>
@@ -71,6 +71,11 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
             ? 'Recorded for Show a solution.'
             : 'As a student sees it in a narrow window'}
         </span>
+        {prediction && !isConcealed && (
+          <button type="button" className="button" onClick={() => setAnswer({})}>
+            Ask again
+          </button>
+        )}
         {challenge && solution && solution !== challenge.solution && (
           <button
             type="button"
@@ -87,14 +92,12 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
             {step.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
             {playground && (
               <PlaygroundStep
-                {...{ controller, isConcealed, isWaiting, attempts }}
+                {...{ controller, isConcealed, isWaiting }}
                 step={shown}
                 stepId={PREVIEW_ID}
                 document={playground}
-                wasSolved={false}
-                onChecked={(settings, result) => setAttempts((old) => withAttempt(old, settings, result))}
-                onSolved={ignore}
-                onWork={offerSolution}
+                work={{ attempts: shown.challenge && readAttempts(attempts, shown.challenge) }}
+                onWork={recordCheck}
               >
                 {text}
               </PlaygroundStep>

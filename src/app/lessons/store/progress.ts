@@ -1,6 +1,7 @@
 /** How far a reader has got in a lesson, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/schema/document.ts';
 import { packJson, unpackJson } from '../../../document/links/packedJson.ts';
+import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { originalId, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import type { CheckedAttempt } from './attempts.ts';
@@ -12,18 +13,17 @@ export const SKIPPED = -1;
 type ByStepId<T> = Readonly<Record<string, T | undefined>>;
 
 export interface Progress {
-  /** Index of the latest step. The number of steps stands for the summary. */
+  /** Index of the latest step. The number of steps stands for the summary. Read it with `findPlace`. */
   step: number;
-  /** The chosen option of a prediction, or of a tour's guess. */
+  /** That step's id. Absent on the summary, and up to release 0.15. */
+  stepId?: string;
+  /** The chosen option of each guess in a tour. Earlier releases also stored predictions here. */
   answers: ByStepId<number>;
-  /** The question and the options that each of those answers was given to. */
-  asked?: ByStepId<{ question: string; options: readonly string[] }>;
+  /** Earlier releases stored these beside `work`, or in its place. Release 0.15 takes progress without `solved` for damaged. */
   solved: ByStepId<boolean>;
-  /** The reader's latest successful run. */
   solutions?: ByStepId<RunSpec>;
-  /** The results of Check. */
   attempts?: ByStepId<readonly CheckedAttempt[]>;
-  /** What is handed in. Read it with `workOf`. */
+  /** What the steps show, and what is handed in. Read it with `workOf`. */
   work?: unknown;
   /** The name under which it was last handed in. */
   name?: string;
@@ -31,7 +31,14 @@ export interface Progress {
   opened?: { id: string; progressKey: string; identity: LessonIdentity };
 }
 
-export const noProgress: Progress = { step: 0, answers: {}, solved: {}, solutions: {}, attempts: {} };
+export const noProgress: Progress = { step: 0, answers: {}, solved: {} };
+
+/** The index of the step at which the reader left off, wherever an edit has moved it. If it is gone, the first step's. */
+export function findPlace({ steps }: Lesson, { step, stepId }: Progress): number {
+  if (stepId === undefined) return Math.min(step, steps.length);
+  const index = steps.findIndex((one, at) => stepIdOf(one, at) === stepId);
+  return Math.max(index, 0);
+}
 
 /** The revision of the models that stored keys were hashed with, whatever the present one. */
 const KEY_REVISION = 2;

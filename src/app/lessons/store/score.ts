@@ -1,7 +1,7 @@
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { hasTask } from './identity.ts';
 import type { Progress } from './progress.ts';
-import { countWork, findAnswer, workOf } from './work.ts';
+import { findAnswer, workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
@@ -21,16 +21,13 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
   return sentences.join(' ');
 }
 
-/**
- * The marks that would be handed in. A presentation that shows other answers is a lecturer's repeat, and gets no score
- * from the rehearsal.
- */
-export function describeMarks(lesson: Lesson, stored: Progress, shown: Progress): string {
-  const first = workOf(lesson, stored).steps;
-  const isRepeat = workOf(lesson, shown).steps.some(
-    ({ answer }, index) => answer !== undefined && answer !== first[index].answer,
-  );
-  return isRepeat || countWork(shown) === 0 ? '' : describeScore(lesson, stored);
+/** The indices of the steps with a prediction to answer or a task to solve. */
+export function listOpenSteps(lesson: Lesson, progress: Progress): number[] {
+  const work = workOf(lesson, progress).steps;
+  return lesson.steps.flatMap((step, index) => {
+    const { answer, isSolved } = work[index];
+    return (step.prediction && answer === undefined) || (hasTask(step) && !isSolved) ? index : [];
+  });
 }
 
 /** How many of the reader's guesses in a tour were right. Empty if there were none. */

@@ -1,12 +1,12 @@
 /** Each learner's progress in each lesson. Several learners may share a browser, and one at a time is the current one. */
 import { isObject } from '../../../engine/contract/values.ts';
-import type { Lesson } from '../../../teaching/lessons/lesson.ts';
+import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { storedRecords } from '../../common/store/storedRecords.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { newWorkId } from '../../common/store/work/items.ts';
 import { identifyLesson } from './identity.ts';
-import { noProgress, type Progress } from './progress.ts';
+import { findPlace, noProgress, type Progress } from './progress.ts';
 import { encodeResultFile } from './resultFile.ts';
 import { countWork, isWork, workOf } from './work.ts';
 
@@ -76,10 +76,11 @@ export const listLearners = (key: string, stored = progressWork.store.getState()
     ([id, progress]) => (progress.opened?.progressKey ?? id) === key && countWork(progress) > 0,
   );
 
-/** Without the id of a learner's progress, it starts as someone else. */
+/** Without the id of a learner's progress, it begins a new learner. */
 export const switchLearner = (key: string, current?: string): void =>
   void starts.write(key, { ...startsOf(key), current });
 
+/** Also fits the progress to this version of the lesson, and notes the id of the step that it has reached. */
 export function updateProgress(
   { id, progressKey, lesson }: OpenedLesson,
   change: (progress: Progress) => Partial<Progress>,
@@ -94,8 +95,12 @@ export function updateProgress(
     work.start = { browser, number: count + 1 };
     starts.write(progressKey, { browser, count: count + 1, current: learner });
   }
+  const step = findPlace(lesson, progress);
+  const shown = lesson.steps.at(step);
   progressWork.save(learner, {
     ...progress,
+    step,
+    stepId: shown && stepIdOf(shown, step),
     work,
     opened: { id, progressKey, identity: identifyLesson(lesson) },
   });

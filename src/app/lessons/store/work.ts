@@ -1,4 +1,4 @@
-/** What a reader did in a lesson, as it is handed in. Unlike the rest of the progress, it survives Start over. */
+/** What a reader did in a lesson, as its steps show it and as it is handed in. */
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
@@ -16,6 +16,9 @@ export interface Answer {
   /** The options among which it was chosen. */
   options?: readonly string[];
 }
+
+/** The chosen option in the words that the reader saw. */
+export const chosenText = ({ answer = SKIPPED, options }: Answer): string | undefined => options?.[answer];
 
 /** Its answer is the first one to the step's prediction. */
 export interface StepWork extends Answer {
@@ -45,7 +48,7 @@ export interface StepWork extends Answer {
 export interface Work {
   /** One per step, and then those of steps that only other versions of the lesson have. */
   steps: readonly StepWork[];
-  /** How often Start over was pressed. */
+  /** How often Start over was pressed, which releases up to 0.15 offered. */
   restarts: number;
   /** The revision of the models when the first task was solved, which may be before an upgrade. */
   models?: number;
@@ -91,10 +94,17 @@ export const isWork = (json: unknown): json is Work =>
 
 /** How many steps the reader has answered, tried or taken help with. */
 export function countWork({ work, answers, solved }: Progress): number {
-  const isBegun = ({ answer, otherAnswers, attempts, isSolved, sawHint, sawSolution }: StepWork): boolean =>
+  const isBegun = ({
+    answer,
+    otherAnswers,
+    attempts,
+    program,
+    isSolved,
+    sawHint,
+    sawSolution,
+  }: StepWork): boolean =>
     answer !== undefined ||
-    Boolean(otherAnswers ?? attempts?.length) ||
-    Boolean(isSolved ?? sawHint ?? sawSolution);
+    [otherAnswers, attempts?.length, program, isSolved, sawHint, sawSolution].some(Boolean);
   const shown = Object.keys({ ...answers, ...solved }).length;
   return Math.max(shown, isWork(work) ? work.steps.filter(isObject).filter(isBegun).length : 0);
 }
@@ -159,17 +169,6 @@ export function findAnswer({ answer, options: before }: Answer, { options }: Pre
     options.some((option, at) => option !== before[at] && before.includes(option));
   if (!haveMoved) return answer;
   return options.includes(before[answer]) ? options.indexOf(before[answer]) : undefined;
-}
-
-/** The option to show as chosen. A step whose question was replaced is open again. */
-export function shownAnswer(lesson: Lesson, progress: Progress, index: number): number | undefined {
-  const { prediction } = lesson.steps[index];
-  const first = workOf(lesson, progress).steps[index];
-  const { id = '' } = first;
-  const latest = progress.answers[id];
-  if (!prediction || latest === undefined || first.answer === undefined) return undefined;
-  const { question, options } = progress.asked?.[id] ?? first;
-  return findAnswer(question === first.question ? { answer: latest, options } : first, prediction);
 }
 
 /** The first solution stays, unless the reader solves another version of the task. */

@@ -1,6 +1,5 @@
-/** The tour's pictures. The next step is prepared out of sight, and the last stays until the new one is ready. */
-import { type ReactNode, useEffect, useLayoutEffect, useMemo, useState } from 'react';
-import { useStore } from 'zustand';
+/** The tour's pictures. */
+import { type ReactNode, useLayoutEffect, useMemo } from 'react';
 import shippedCurves from '../../../teaching/lessons/curves.json';
 import type { Step } from '../../../teaching/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
@@ -14,9 +13,7 @@ import { resultStore } from '../../results/workers.ts';
 import { StepOverview } from '../OverviewStep.tsx';
 import { timeBeforeAction } from '../store/action.ts';
 import { tourHost } from './tourHost.ts';
-
-/** The step on screen has the worker to itself for this long. */
-const PREPARE_DELAY_MS = 400;
+import type { TourRuns } from './useTourRuns.ts';
 
 // Points are known by what they simulate, so an edited copy of a built-in tour finds them too.
 resultStore.addShipped(shippedCurves as unknown as ShippedCurves);
@@ -37,52 +34,31 @@ interface RunProps {
   controller: PlaygroundController;
   step: Step;
   isCurrent: boolean;
-  isUpcoming: boolean;
 }
 
-function Run({ controller, step, isCurrent, isUpcoming }: RunProps): ReactNode {
+function Run({ controller, step, isCurrent }: RunProps): ReactNode {
   useLayoutEffect(() => {
-    // A step that was prepared is already open. One that Back has left must start afresh.
-    if (isUpcoming || !controller.state.session) openStep(controller, step);
-  }, [controller, step, isUpcoming]);
+    openStep(controller, step);
+    return () => controller.close();
+  }, [controller, step]);
   useLayoutEffect(
     () => (isCurrent ? playStep(controller, step) : controller.clock.pause()),
     [controller, step, isCurrent],
   );
-  useLayoutEffect(() => () => controller.close(), [controller]);
   const host = useMemo(() => tourHost(step, isCurrent), [step, isCurrent]);
   return <Playground host={host} controller={controller} isInBackground={!isCurrent} />;
 }
 
 interface TourStageProps {
   steps: readonly Step[];
-  /** One per step. */
-  controllers: readonly PlaygroundController[];
+  runs: TourRuns;
   index: number;
   /** Those of the current step, if it shows the Overview. */
   overview: OverviewSettings;
   onGoTo(index: number): void;
 }
 
-export function TourStage({ steps, controllers, index, overview, onGoTo }: TourStageProps): ReactNode {
-  const { store, clock } = controllers[index];
-  const isOpening = useStore(store, ({ session, edits }) => session === null && edits.length > 0);
-  const isOpen = useStore(store, ({ session }) => session !== null);
-  const isCatchingUp = useStore(clock.status, ({ caughtUp }) => caughtUp !== null);
-  const [shown, setShown] = useState(index);
-  // A run that fails to open must not leave the picture of another step.
-  const [opening, setOpening] = useState<number>();
-  if (isOpening && opening !== index) setOpening(index);
-  const isReady = !steps[index].playground || (isOpen ? !isCatchingUp : opening === index && !isOpening);
-  if (isReady && shown !== index) {
-    setShown(index);
-    setOpening(undefined);
-  }
-  const [prepared, setPrepared] = useState(index);
-  useEffect(() => {
-    const timer = setTimeout(() => setPrepared(shown + 1), PREPARE_DELAY_MS);
-    return () => clearTimeout(timer);
-  }, [shown]);
+export function TourStage({ steps, runs, index, overview, onGoTo }: TourStageProps): ReactNode {
   function linkToCause(system: string): ReactNode {
     const at = steps.findIndex(({ causes }) => causes?.includes(system));
     return (
@@ -93,12 +69,16 @@ export function TourStage({ steps, controllers, index, overview, onGoTo }: TourS
       )
     );
   }
-  const isMounted = (at: number): boolean =>
-    at === shown || at === index || (at === prepared && at === index + 1);
   return steps.map(
     (step, at) =>
-      isMounted(at) && (
-        <div key={at} className="tour-stage" data-step={at + 1} data-curve={step.curve} inert={at !== shown}>
+      runs.isOpen(at) && (
+        <div
+          key={at}
+          className="tour-stage"
+          data-step={at + 1}
+          data-curve={step.curve}
+          inert={at !== runs.shown}
+        >
           <ErrorBoundary name="This step">
             {step.overview ? (
               <StepOverview
@@ -108,12 +88,7 @@ export function TourStage({ steps, controllers, index, overview, onGoTo }: TourS
                 }
               />
             ) : (
-              <Run
-                controller={controllers[at]}
-                step={step}
-                isCurrent={at === index}
-                isUpcoming={at > index}
-              />
+              <Run controller={runs.controllers[at]} step={step} isCurrent={at === index} />
             )}
           </ErrorBoundary>
         </div>

@@ -1,0 +1,57 @@
+/** What a learner can do with their record of a lesson. The screen and the result file both read that one record. */
+import { PROGRAM_ID } from '../../../engine/contract/program.ts';
+import { stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import { draftStore, EXERCISE_PREFIX } from '../../playground/code/store/drafts.ts';
+import { identifyLesson } from './identity.ts';
+import { encodeResultFile } from './resultFile.ts';
+import {
+  currentLearner,
+  currentProgress,
+  type OpenedLesson,
+  switchLearner,
+  updateProgress,
+} from './storedProgress.ts';
+import { countWork, withEvent, type Work, type WorkEvent, workOf } from './work.ts';
+
+/** A check can end after someone else has started, so the page names the `learner` whose step it was. */
+export function recordWork(opened: OpenedLesson, index: number, event: WorkEvent, learner?: string): void {
+  const { lesson } = opened;
+  updateProgress(
+    opened,
+    (progress) => ({ work: withEvent(lesson, workOf(lesson, progress), index, event) }),
+    learner,
+  );
+}
+
+export const recordGuess = (opened: OpenedLesson, index: number, choice: number): void =>
+  updateProgress(opened, ({ answers }) => ({
+    answers: { ...answers, [stepIdOf(opened.lesson.steps[index], index)]: choice },
+  }));
+
+/** The current learner's work, with the latest code of each exercise that has no passing program. */
+export function collectWork({ progressKey, lesson }: OpenedLesson): Work {
+  const work = workOf(lesson, currentProgress(progressKey));
+  const steps = work.steps.map((step) => {
+    const draft = draftStore.getState().get(`${EXERCISE_PREFIX}${currentLearner(progressKey)}-${step.id}`);
+    const hasPassed = step.isSolved && step.program;
+    return draft && !hasPassed ? { ...step, program: { id: PROGRAM_ID, source: draft.source } } : step;
+  });
+  return { ...work, steps };
+}
+
+/** Whether the current learner has answered, guessed, tried or typed anything. */
+export const hasAnswers = (opened: OpenedLesson): boolean =>
+  countWork({ ...currentProgress(opened.progressKey), work: collectWork(opened) }) > 0;
+
+/** Begins a new learner, and keeps the current one to go back to. One without answers is already new. */
+export function startAfresh(opened: OpenedLesson): void {
+  if (!hasAnswers(opened)) return;
+  updateProgress(opened, () => ({ work: collectWork(opened) }));
+  switchLearner(opened.progressKey);
+}
+
+/** Names the current learner, and returns the text of their result file. */
+export function handIn(opened: OpenedLesson, name: string): string {
+  updateProgress(opened, () => ({ name, work: collectWork(opened) }));
+  return encodeResultFile(name, identifyLesson(opened.lesson), collectWork(opened));
+}

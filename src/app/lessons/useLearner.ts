@@ -1,0 +1,84 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import { useStore } from 'zustand';
+import { presentingStore } from '../common/store/presentation.ts';
+import { routeStore, updateHistory } from '../common/store/route.ts';
+import { hasAnswers, startAfresh } from './store/learner.ts';
+import { findPlace, type Progress } from './store/progress.ts';
+import {
+  currentLearner,
+  currentProgress,
+  progressWork,
+  startsStore,
+  switchLearner,
+} from './store/storedProgress.ts';
+import { LESSON_ENTRY, type PlayerProps, usePosition } from './usePosition.ts';
+
+/** The stored progress of a lesson's current learner. */
+export function useProgress(progressKey: string): Progress {
+  useStore(startsStore, (all) => all.get(progressKey));
+  return useStore(progressWork.store, () => currentProgress(progressKey));
+}
+
+/** Calls `onArrive` when a link or a file opens the lesson, and when Present is pressed. Someone else may have come. */
+function useArrivals(onArrive: () => void): void {
+  const visit = useStore(routeStore, (route) => route.visit);
+  const arrive = useEffectEvent(onArrive);
+  useEffect(() => {
+    const { hash } = location;
+    // A reload, and the browser's Back and Forward, come to an entry that has its mark.
+    function checkEntry(): void {
+      if (history.state?.isInLesson || location.hash !== hash) return;
+      updateHistory('replaceState', { ...history.state, ...LESSON_ENTRY });
+      arrive();
+    }
+    checkEntry();
+    // A link to the very address on screen replaces its entry, without a `hashchange`.
+    addEventListener('popstate', checkEntry);
+    return () => removeEventListener('popstate', checkEntry);
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- each navigation has its own entry
+  }, [visit]);
+  useEffect(() => presentingStore.subscribe((isPresenting) => isPresenting && arrive()), []);
+}
+
+export interface Learner {
+  /** The id of their progress. */
+  id: string;
+  progress: Progress;
+  /** The page on screen. The summary follows the last step. */
+  index: number;
+  goTo(index: number): void;
+  /** The lesson had their answers when it was opened or presented, and nobody has yet said whether to continue. */
+  isInDoubt: boolean;
+  confirm(): void;
+  startAfresh(): void;
+  goBackTo(id: string): void;
+}
+
+/** Whose answers a lesson or tour shows, and where in it they are. */
+export function useLearner(props: PlayerProps): Learner {
+  const { progressKey, lesson } = props;
+  const progress = useProgress(progressKey);
+  const id = currentLearner(progressKey);
+  const [doubted, setDoubted] = useState<string>();
+  // It comes first, so that the address of a resumed step is the one that `useArrivals` sees.
+  const [index, goTo] = usePosition(props);
+  useArrivals(() => setDoubted(hasAnswers(props) ? currentLearner(progressKey) : undefined));
+  return {
+    id,
+    progress,
+    index,
+    goTo,
+    isInDoubt: doubted === id,
+    confirm: () => setDoubted(undefined),
+    startAfresh() {
+      setDoubted(undefined);
+      startAfresh(props);
+      goTo(0);
+    },
+    goBackTo(other) {
+      setDoubted(undefined);
+      switchLearner(progressKey, other);
+      goTo(findPlace(lesson, currentProgress(progressKey)));
+    },
+  };
+}
