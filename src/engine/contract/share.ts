@@ -8,3 +8,7 @@ const ROUNDING_ERROR = 1e-9;
 /** Like `agentsIn`, for a maximum: a share is rounded down. */
 export const agentsWithin = (n: number, countOrShare: number): number =>
   Math.min(n, Math.floor(countOrShare < 1 ? countOrShare * n + ROUNDING_ERROR : countOrShare));
+
+/** The agents in a list such as "0, 3" that exist among `n`. */
+export const listIndices = (n: number, list: string): number[] =>
+  [...new Set(list.match(/\d+/g)?.map(Number))].filter((agent) => agent < n);

@@ -1,5 +1,6 @@
-import { integer, number } from '../../contract/params.ts';
+import { integer, number, text } from '../../contract/params.ts';
 import { definePopulation } from '../../contract/population.ts';
+import { listIndices } from '../../contract/share.ts';
 import { drawSkill, skillDistributionParam } from './distributions.ts';
 import { commonTraitParams, createTraits, installTraits } from './commonTraits.ts';
 
@@ -11,6 +12,13 @@ const params = {
     min: 0,
     max: 100,
     countsAgents: 'all',
+  }),
+  named: text({
+    label: 'Specific experts',
+    help: 'Agents separated by commas, such as 0, 3. If any of them exist, they are the only experts.',
+    refersToAgents: true,
+    default: '',
+    maxLength: 200,
   }),
   expertSkill: number({
     label: 'Expert skill',
@@ -60,7 +68,7 @@ const params = {
   ...commonTraitParams,
 };
 
-/** The experts are chosen at random, so that an orchestrator is no more likely to be one than a worker. */
+/** Unless they are named, the experts are chosen at random, so that an orchestrator is no more likely to be one than a worker. */
 export const classes = definePopulation<typeof params, Uint8Array>({
   id: 'classes',
   label: 'Experts and novices',
@@ -84,7 +92,9 @@ export const classes = definePopulation<typeof params, Uint8Array>({
     const { kinds } = values;
     const traits = createTraits(host, values, kinds);
     const isExpert = new Uint8Array(n);
-    for (const agent of moduleRandom.sample(n, Math.min(n, values.experts))) isExpert[agent] = 1;
+    const named = listIndices(n, values.named);
+    const experts = named.length > 0 ? named : moduleRandom.sample(n, Math.min(n, values.experts));
+    for (const agent of experts) isExpert[agent] = 1;
     for (let agent = 0; agent < n; agent++) {
       const mean = isExpert[agent] ? values.expertSkill : values.noviceSkill;
       for (let kind = 0; kind < kinds; kind++)

@@ -51,6 +51,16 @@ describe('a population', () => {
     for (let agent = 0; agent < 10; agent++) expect(speed[agent]).toBe(skill[agent] === 0.9 ? 3 : 1);
   });
 
+  it('makes the named agents its only experts, at any size', () => {
+    for (const agents of [7, 45]) {
+      const { skill } = drawTraits(
+        { id: 'classes', experts: 3, named: '6, 1, 99', expertSkill: 0.9 },
+        agents,
+      );
+      expect([...skill.keys()].filter((agent) => skill[agent] === 0.9)).toEqual([1, 6]);
+    }
+  });
+
   it.each([2, 4, 8])(
     'gives generalists and specialists the same total skill over %i skill types',
     (kinds) => {

@@ -2,7 +2,7 @@ import type { Entry } from '../../../contract/entry.ts';
 import { degree, type Graph, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import { choice, integer, text, type ValuesOf } from '../../../contract/params.ts';
-import { agentsIn } from '../../../contract/share.ts';
+import { agentsIn, listIndices } from '../../../contract/share.ts';
 import { agentsInRole, hasRole, LEADING_ROLES } from './roles.ts';
 
 const NO_MATCH = 'matches no agent.';
@@ -133,9 +133,6 @@ function sampleFailureDomain({ n, moduleRandom, graph }: Host, domains: number):
 }
 
 const isList = (named: string): boolean => /^[\d\s,]*$/.test(named);
-
-const listIndices = (n: number, list: string): number[] =>
-  [...new Set(list.match(/\d+/g)?.map(Number))].filter((agent) => agent < n);
 
 /** `named` is either a list of indices, such as "0, 3", or the name of a role. */
 export function findNamedAgents(host: Host, named: string): number[] {
