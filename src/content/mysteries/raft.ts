@@ -1,0 +1,76 @@
+import { plainScenario } from '../../engine/contract/demo.ts';
+import type { Mystery } from './mystery.ts';
+
+const TIMEOUTS = { electionTimeoutMin: 0.3, electionTimeoutMax: 0.6 };
+
+export const raft: Mystery = {
+  label: 'A Raft cluster that answers late',
+  question: 'Why does the cluster answer late?',
+  brief: 'A Raft leader answers a command once a majority has stored it. Clients wait 250 ms.',
+  agentsLabel: 'Servers',
+  scenario: {
+    ...plainScenario,
+    agents: 5,
+    network: { id: 'constant', meanSeconds: 0.015 },
+    protocol: { id: 'raft', ...TIMEOUTS },
+    environment: { id: 'records', rate: 20, bytes: 200, timeoutSeconds: 0.25 },
+  },
+  view: {
+    main: 'sequence',
+    eachAgent: true,
+    agentValue: 'behind',
+    window: 3,
+    start: 4,
+    pace: 0.1,
+    duration: 30,
+  },
+  views: ['sequence', 'network', 'environment', 'charts'],
+  figure: {
+    metric: 'environment.in-time',
+    label: 'Answered in time',
+    unit: '%',
+    seconds: 30,
+    seeds: 3,
+    goal: 90,
+    range: [0, 100],
+  },
+  sizes: [3, 5, 7, 9],
+  causes: [
+    {
+      id: 'timeouts',
+      label: 'Followers lose patience too soon',
+      strength: [0.0297, 0.0312],
+      patch: (seconds) => ({
+        'protocol.electionTimeoutMin': seconds,
+        'protocol.electionTimeoutMax': seconds + 0.01,
+      }),
+      repair: {
+        label: 'Lengthen the election timeouts',
+        set: {
+          'protocol.electionTimeoutMin': TIMEOUTS.electionTimeoutMin,
+          'protocol.electionTimeoutMax': TIMEOUTS.electionTimeoutMax,
+        },
+      },
+      evidence: 'Elections kept coming, although every message arrived and was answered at once.',
+    },
+    {
+      id: 'disk',
+      label: 'The disks are slow',
+      strength: [0.078, 0.1],
+      patch: (seconds) => ({ 'protocol.diskSeconds': seconds, 'protocol.diskLaw': 'exponential' }),
+      repair: { label: 'Cache the writes', set: { 'protocol.diskCached': 0.95 } },
+      evidence: 'Every message arrived, but followers took long to reply to new entries.',
+    },
+    {
+      id: 'loss',
+      label: 'Messages get lost',
+      strength: [0.265, 0.31],
+      patch: (loss) => ({ 'network.loss': loss }),
+      repair: {
+        label: 'Send every message three times',
+        set: { 'remedies.0.id': 'parity', 'remedies.0.parts': 1, 'remedies.0.spares': 2 },
+      },
+      evidence: 'Many messages never arrived, while those that did were answered at once.',
+    },
+  ],
+};

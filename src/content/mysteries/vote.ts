@@ -1,0 +1,78 @@
+import { plainScenario } from '../../engine/contract/demo.ts';
+import type { Mystery } from './mystery.ts';
+
+export const vote: Mystery = {
+  label: 'A vote that is often wrong',
+  question: 'Why is the vote so often wrong?',
+  brief: 'Agents answer one question after another, and the majority decides.',
+  agentsLabel: 'Voters',
+  scenario: {
+    ...plainScenario,
+    agents: 11,
+    network: { id: 'constant', meanSeconds: 0.0001 },
+    environment: { id: 'tasks', arrivals: 'one', steps: 1, parallelShare: 1, difficulty: 0.55, spread: 0 },
+    population: { id: 'alike', skill: 0.7 },
+    architecture: {
+      id: 'independent',
+      tests: false,
+      budget: 5,
+      budgetFor: 'each',
+      voting: 'alike',
+      sameError: 1,
+    },
+  },
+  labels: { 'agents:lastResult=1': 'Correct answers of each voter' },
+  view: {
+    main: 'environment',
+    panel: 'Votes',
+    eachAgent: true,
+    agentValue: 'lastResult=1',
+    window: 300,
+    start: 600,
+    pace: 6,
+    duration: 900,
+  },
+  views: ['environment', 'charts'],
+  figure: {
+    metric: 'environment.allRight',
+    label: 'Correct answers',
+    unit: '%',
+    seconds: 900,
+    seeds: 6,
+    goal: 86,
+    range: [50, 100],
+  },
+  sizes: [7, 11, 15, 21, 31, 45],
+  causes: [
+    {
+      id: 'shared',
+      label: 'They make the same mistakes',
+      strength: [0.75, 0.92],
+      patch: (correlation) => ({ 'architecture.correlation': correlation }),
+      repair: { label: 'Mix different models', set: { 'architecture.correlation': 0 } },
+      evidence: 'Most votes were unanimous, the wrong ones too, and more voters did no better.',
+    },
+    {
+      id: 'weak',
+      label: 'All are little better than chance',
+      strength: [0.636, 0.648],
+      patch: (skill) => ({ 'population.skill': skill }),
+      repair: { label: 'Ask 45 voters', set: { agents: 45 } },
+      evidence: 'Votes were close, no voter stood out, and more voters did better.',
+    },
+    {
+      id: 'experts',
+      label: 'Two experts are outvoted',
+      strength: [0.588, 0.608],
+      guilty: 2,
+      patch: (skill, named) => ({
+        'population.id': 'classes',
+        'population.named': named,
+        'population.expertSkill': 0.95,
+        'population.noviceSkill': skill,
+      }),
+      repair: { label: 'Weigh votes by track record', set: { 'architecture.voting': 'record' } },
+      evidence: 'Two voters were nearly always right, and more voters only drowned them out.',
+    },
+  ],
+};

@@ -1,0 +1,43 @@
+/**
+ * How the session of a sealed scenario describes itself: as someone outside would see it. The run is unchanged, and no
+ * module or view needs to know about the hiding.
+ */
+import { isWrong } from '../contract/results.ts';
+import type { SessionUpdate } from '../contract/session.ts';
+import { defaultTraits } from '../contract/traits.ts';
+import { WRONG } from '../contract/work.ts';
+import type { World } from '../kernel/world.ts';
+
+/** A live view of `base` in which some fields differ. */
+const overriding = <T extends object>(base: T, fields: object): T =>
+  Object.create(base, Object.getOwnPropertyDescriptors(fields));
+
+/**
+ * The world for the hooks that only describe, such as channels, glyphs, scenes and cards. In it every agent is honest
+ * and alike, and faults and the population have no hooks.
+ */
+export function seeFromOutside(world: World): World {
+  const innocent = { byzantine: new Uint8Array(world.n), traits: defaultTraits(world.n) };
+  // A hidden layer keeps its place, because messages name their layer by its index.
+  const layers = world.layers.map((layer) =>
+    overriding(layer, {
+      host: overriding(layer.host, innocent),
+      ...(/^(faults|population)/.test(layer.path) && { module: { id: '', label: '' } }),
+    }),
+  );
+  return overriding(world, { ...innocent, layers });
+}
+
+/** Removes from an update what only the kernel can know: who lies, which links are impaired, and why work failed. */
+export function removeCauses(update: SessionUpdate): void {
+  const { tables, pending } = update;
+  delete tables.byzantineChanges;
+  delete tables.causes;
+  delete update.notes;
+  delete update.links;
+  // The verdict of a run that goes on, such as a stall, is a diagnosis.
+  if (!update.finished) update.verdict = { state: 'running', text: '', time: update.time };
+  for (const messages of [tables.messages?.rows, pending?.messages]) messages?.wrong.fill(0);
+  for (const rows of [tables.activities?.rows, tables.submissions?.rows, pending?.activities])
+    rows?.result.set(rows.result.map((result) => (isWrong(result) ? WRONG : result)));
+}
