@@ -106,6 +106,8 @@ export interface SpanRecord extends SpanContent {
   agent?: string;
   /** The display name, where it differs from the id. */
   agentName?: string;
+  /** On an agent's span: the harness runs it for its own ends, such as a compaction, and nobody hands it a task. */
+  isAuxiliary?: boolean;
   /** Tells apart agents that share the name in `agent`. */
   agentId?: string;
   /** Where `agent` or `fallbackAgent` came from, such as the attribute's key. */
@@ -194,6 +196,8 @@ export interface Participant {
   id: string;
   name: string;
   human: boolean;
+  /** Run by the harness, as a compaction is. Its calls count, but it is no member of the team. */
+  isAuxiliary?: boolean;
 }
 
 export interface Handoff {

@@ -38,7 +38,11 @@ it('lets each command wait for its automatic review, and not for a person', () =
   const main = [request(5, 'a'), output(28, 'a'), request(30, 'b'), output(43, 'b'), says('assistant', 45)];
   const meta = { id: 'review', parent_thread_id: 'top', source: { subagent: { other: 'guardian' } } };
   const reviews = [says('user', 5), says('assistant', 25), says('user', 30), says('assistant', 40)];
-  const { trace } = read(lines(...opening, ...main), lines(line(5, 'session_meta', meta), ...reviews));
+  const { trace, traces } = read(
+    lines(...opening, ...main),
+    lines(line(5, 'session_meta', meta), ...reviews),
+  );
+  expect(traces[0].agents).toBe(1);
   const faster = replayTrace(trace, { speed: { 'Approval reviewer': 2 } });
   expect(faster.prediction.medianSeconds.value).toBe(45 - (20 + 10) / 2);
   expect(trace.steps.filter(({ kind, start, end }) => kind === 'human' && end > start)).toEqual([]);

@@ -47,6 +47,17 @@ describe('ATIF', () => {
     });
   });
 
+  it('counts the calls that summarize the context, but not as another agent', () => {
+    const inner = trajectory('terminus-2-summarization-summary', [prompt, reply()], {
+      trajectory_id: 'inner',
+    });
+    const summary = { source: 'system', observation: starts({ trajectory_id: 'inner' }) };
+    const run = trajectory('terminus-2', [prompt, reply(), summary, reply()], {
+      subagent_trajectories: [inner],
+    });
+    expect(readFolder({ 'run.json': run }).traces).toMatchObject([{ agents: 1, llmCalls: 3 }]);
+  });
+
   it('reads a variant with a bare version, whose tool results come before their calls', () => {
     const result = (id: string, success: boolean) => ({
       source: 'system',

@@ -43,3 +43,20 @@ it.each([
     expect(totals.inputTokens).toBe(20);
   }
 });
+
+it.each([
+  { agentId: 'acompact-1f', prompt: 'Sum up', agents: 1 },
+  { agentId: 'aside_question-1f', prompt: 'Why?', agents: 1 },
+  { agentId: 'aprompt_suggestion-1f', prompt: 'Suggest', agents: 1 },
+  { agentId: 'a6e4019', prompt: 'Warmup', agents: 1 },
+  { agentId: 'a6e4019', prompt: 'Find the tests', agents: 2 },
+])('counts the tokens of $agentId ($prompt), in a run of $agents', ({ agentId, prompt, agents }) => {
+  const [ask, reply] = exchange('side', 5);
+  const side = [{ ...ask, message: { content: prompt } }, reply].map((line) => ({
+    ...line,
+    isSidechain: true,
+    agentId,
+  }));
+  expect(read(lines(...main), lines(...side)).traces).toMatchObject([{ agents, inputTokens: 20 }]);
+  expect(read(lines(...side)).traces).toMatchObject([{ agents: 1 }]);
+});

@@ -11,6 +11,7 @@ import { RETRY_SPAN_NAME, type Span, type Step, type Trace } from '../model.ts';
 import { totalTokens } from '../usage.ts';
 import { getOrCreate, isObject, parseEmbedded } from '../values.ts';
 import type { Timing } from './timing.ts';
+import { isTeamMember } from './totals.ts';
 
 export interface Finding {
   id: 'parallelism' | 'criticalPath' | 'coordinatorShare' | 'humanWait' | 'repeatedToolCalls' | 'firstError';
@@ -84,7 +85,7 @@ export function findCoordinator({ participants, handoffs }: Trace): number {
   const delegations = handoffs.filter(({ kind }) => kind === 'delegation');
   const recipients = new Map<number, Set<number>>();
   for (const { from, to } of delegations.length > 0 ? delegations : handoffs)
-    if (!participants[from].human && !participants[to].human)
+    if (isTeamMember(participants[from]) && isTeamMember(participants[to]))
       getOrCreate(recipients, from, () => new Set()).add(to);
   const [first, second] = [...recipients].toSorted((a, b) => b[1].size - a[1].size);
   if (!first) return -1;

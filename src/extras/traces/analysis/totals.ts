@@ -1,5 +1,5 @@
 /** Totals of calls, errors, tokens and time, for any set of spans or for a whole trace. */
-import type { Span, Trace, Usage } from '../model.ts';
+import type { Participant, Span, Trace, Usage } from '../model.ts';
 import { addUsage, emptyUsage } from '../usage.ts';
 import { getOrCreate } from '../values.ts';
 import { type Bill, createBill, UNKNOWN_MODEL } from './cost.ts';
@@ -88,6 +88,12 @@ export interface TraceRow
   durationSeconds: number | null;
 }
 
+export const isTeamMember = ({ human, isAuxiliary }: Participant): boolean => !human && !isAuxiliary;
+
+/** A log of auxiliary calls alone, such as a compaction's, is still the work of one agent. */
+const countAgents = (participants: readonly Participant[]): number =>
+  participants.filter(isTeamMember).length || Number(participants.some(({ isAuxiliary }) => isAuxiliary));
+
 export const traceRow = (trace: Trace): TraceRow => ({
   id: trace.id,
   name: trace.name,
@@ -98,7 +104,7 @@ export const traceRow = (trace: Trace): TraceRow => ({
   failed: trace.failed,
   agentSources: trace.agentSources,
   outputIsLowerBound: trace.outputIsLowerBound,
-  agents: trace.participants.filter(({ human }) => !human).length,
+  agents: countAgents(trace.participants),
   spans: trace.spans.length,
   durationSeconds: durationOf([trace]),
   ...countSpans(trace.spans),

@@ -51,7 +51,7 @@ function activeSpans(spans: readonly Span[], byStart: readonly number[], owners:
 
 /** Lists participants in order of appearance and sets each span's. An agent without calls of its own is left out. */
 export function assignParticipants(
-  { spans }: SpanTree,
+  { spans, records }: SpanTree,
   byStart: readonly number[],
   { owners, names }: Agents,
   warnings: Warnings,
@@ -59,6 +59,7 @@ export function assignParticipants(
   adoptUnownedCalls(spans, byStart, owners);
   const participants: Participant[] = [];
   const indexOf = new Map<string | undefined, number>();
+  const auxiliaries = new Set(records.filter(({ isAuxiliary }) => isAuxiliary).map(({ agent }) => agent));
   const namesakes = new Map<string, number>();
   for (const index of activeSpans(spans, byStart, owners)) {
     const id = owners[index] ?? UNNAMED;
@@ -71,6 +72,7 @@ export function assignParticipants(
       id,
       name: count > 1 ? `${name} (${count})` : name,
       human: spans[index].kind === 'human',
+      ...(auxiliaries.has(id) && { isAuxiliary: true }),
     });
   }
   for (const [index, span] of spans.entries())

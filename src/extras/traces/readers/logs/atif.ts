@@ -234,7 +234,10 @@ interface Threading {
 function readThread(first: Trajectory, threading: Threading, warnings: Warnings): void {
   const { resolve, threads, parents, lastParts } = threading;
   const { id, file, json } = first;
-  const thread: Thread = { id, file, name: agentName(json), conversation: new Conversation(`${id} `) };
+  const name = agentName(json);
+  // Harbor's Terminus 2 compacts its context with three agents, such as "terminus-2-summarization-summary".
+  const isAuxiliary = name.startsWith('terminus-2-summarization');
+  const thread: Thread = { id, file, name, isAuxiliary, conversation: new Conversation(`${id} `) };
   let part: Trajectory | undefined = first;
   while (part && !threads.has(part)) {
     threads.set(part, thread);

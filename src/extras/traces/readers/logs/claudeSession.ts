@@ -28,6 +28,8 @@ import { IDLE_SPAN_NAME, MISSING_SUBAGENTS, WAIT_SPAN_NAME } from './threads.ts'
 const MAX_NOTIFICATION_DELAY = 30;
 /** A subagent gives its report to this tool, instead of ending with it. */
 const HAND_BACK_TOOL = 'SubagentHandback';
+/** Some versions fill the prompt cache at start-up, with subagents that get only this prompt. */
+const WARM_UP_PROMPT = 'Warmup';
 const SIDE_CALLS = new Map<unknown, string>([
   ['advisor_message', 'Advisor'],
   ['compaction', 'Compaction'],
@@ -282,7 +284,10 @@ export class Session {
       const launch = this.links.addSubagent(agentId, span);
       span.kind = 'agent';
       span.parentId = launch?.id;
-      const unnamed = nameBuiltInAgent(agentId) ?? `Subagent ${agentId.slice(0, 8)}`;
+      const isWarmUp = !launch && span.input === WARM_UP_PROMPT;
+      const builtIn = isWarmUp ? 'Warm-up' : nameBuiltInAgent(agentId);
+      span.isAuxiliary = builtIn !== undefined;
+      const unnamed = builtIn ?? `Subagent ${agentId.slice(0, 8)}`;
       span.name = asString(asObject(launch?.input).description) ?? unnamed;
       span.agent = agentId;
       span.agentName = span.name;

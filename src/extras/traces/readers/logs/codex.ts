@@ -135,8 +135,9 @@ export const codex: Reader = {
       const { id, file, meta } = log;
       const { conversation, waits } = new Rollout(log, countInherited(log, logs, warnings));
       waitsByThread.push(waits);
-      const role = isReviewer(meta) ? 'Approval reviewer' : meta.agent_role;
-      threads.set(id, { id, file, conversation, name: asString(meta.agent_nickname ?? role) });
+      const isAuxiliary = isReviewer(meta);
+      const role = isAuxiliary ? 'Approval reviewer' : meta.agent_role;
+      threads.set(id, { id, file, conversation, isAuxiliary, name: asString(meta.agent_nickname ?? role) });
     }
     const all = [...threads.values()];
     const metaOf = ({ id }: Thread): JsonObject => logs.get(id)?.meta ?? {};

@@ -11,6 +11,8 @@ export interface Thread {
   /** Set for a subagent. `launch` is the tool call that started it. */
   parent?: { thread: Thread; launch?: SpanRecord };
   name?: string;
+  /** As in `SpanRecord`. */
+  isAuxiliary?: boolean;
 }
 
 export const MISSING_SUBAGENTS =
@@ -46,7 +48,7 @@ function numberSteps(spans: readonly SpanRecord[]): void {
 
 /** The span around all of a subagent's own `spans`. */
 function createSubagentSpan(thread: Thread, spans: readonly SpanRecord[], prompt: unknown): SpanRecord {
-  const { id, parent, name = `Subagent ${id.slice(-8)}` } = thread;
+  const { id, parent, isAuxiliary, name = `Subagent ${id.slice(-8)}` } = thread;
   const { start } = spans[0];
   const end = spans.reduce((latest, span) => Math.max(latest, span.end), start);
   return {
@@ -56,6 +58,7 @@ function createSubagentSpan(thread: Thread, spans: readonly SpanRecord[], prompt
     kind: 'agent',
     agent: id,
     agentName: name,
+    isAuxiliary,
     start,
     end,
     input: prompt,
