@@ -115,10 +115,19 @@ test('folders of runs are scored and compared, and an outlier opens', async ({ l
   }
   await expect(verdict).toContainText('“crew” beat “solo”, at 3× the cost');
   await expect(page.getByRole('img', { name: /^Network of 3/ })).toBeVisible();
+  // Both folders have a file of this name.
+  const correction = { name: 'fix.csv', mimeType: '', buffer: Buffer.from('file,score\ntask7.json,0.5') };
+  await page.getByLabel('Trace files').setInputFiles(correction);
+  await expect(page.getByRole('alert').filter({ hasText: 'Which folder' })).toContainText('"task7.json"');
   expect(await findings(page)).toEqual([]);
+  await lab.button('solo').click();
+  await expect(verdict).toContainText('100% against 19%');
+  await lab.button('Remove fix.csv').click();
+  await expect(verdict).toContainText('100% against 13%');
 
   await page.getByRole('listitem').getByRole('button', { name: 'crew/task7' }).click();
   await expect(timeline(page)).toHaveAccessibleName(/3 agents/);
+  await expect(page.getByRole('row', { name: 'Score 1', exact: true })).toBeVisible();
   await page.getByLabel('Identify agents by').selectOption('agent.role');
   await expect(timeline(page)).toHaveAccessibleName(/1 agent /);
   await page.getByLabel('Identify agents by').selectOption('Automatic');

@@ -8,7 +8,7 @@ import { decodeVerbatim, normalizeText } from '../../input/decode.ts';
 import { adoptLoneTwins } from './build/counting.ts';
 import { buildTrace } from './build/trace.ts';
 import { formatLabels } from './formats.ts';
-import { applyScoreFile, readScoreFile, type ScoreFile } from './groups/folderScores.ts';
+import { applyScoreFiles, type FolderScores, readScoreFile } from './groups/folderScores.ts';
 import { jsonValues } from './jsonValues.ts';
 import {
   checkSize,
@@ -29,6 +29,8 @@ export interface TraceFile {
   name: string;
   /** Bytes may be gzipped. They are UTF-8, unless a byte order mark says UTF-16. */
   content: string | Uint8Array;
+  /** Its place in the list means nothing, as in a folder's listing. Otherwise a later table of scores wins. */
+  isUnordered?: boolean;
 }
 
 export interface ReadOptions {
@@ -39,7 +41,7 @@ export interface ReadOptions {
 /** What the readers found, before the counting rules are applied. */
 export interface RecordSet {
   records: [TraceFormat, TraceRecord][];
-  scoreFiles?: ScoreFile[];
+  scoreFiles?: FolderScores[];
   warnings: string[];
 }
 
@@ -100,12 +102,12 @@ function openFiles(
   files: readonly TraceFile[],
   warnings: Warnings,
   onProgress?: (fraction: number) => void,
-): { filesByReader: Map<Reader, JsonFile[]>; scoreFiles: ScoreFile[] } {
+): { filesByReader: Map<Reader, JsonFile[]>; scoreFiles: FolderScores[] } {
   const packedSize = files.reduce((sum, { content }) => sum + content.length, 0);
   checkSize(packedSize, files.length);
   const filesByReader = new Map<Reader, JsonFile[]>();
   const texts = new Set<string>();
-  const scoreFiles: ScoreFile[] = [];
+  const scoreFiles: FolderScores[] = [];
   // Beside traces, a table holds their scores. Without any, it is tried as a trace, so that the error says why not.
   const hasOnlyTables = files.every(({ name }) => isTableFileName(name));
   let firstProblem: string | undefined;
@@ -115,10 +117,10 @@ function openFiles(
     parsed += characters;
     onProgress?.(Math.min(1, parsed / Math.max(decodedSize, packedSize)));
   };
-  for (const { name, content } of dropTrialCopies(files, warnings)) {
+  for (const { name, content, isUnordered } of dropTrialCopies(files, warnings)) {
     try {
       if (!hasOnlyTables && isTableFileName(name)) {
-        scoreFiles.push(readScoreFile(name, content));
+        scoreFiles.push({ ...readScoreFile(name, content), isUnordered });
         continue;
       }
       const text = decode(content);
@@ -168,7 +170,7 @@ export function buildTraces(
     const record = deduplicated[index];
     return record.spans.length > 0 ? buildTrace(record, format, warnings, agentKey) : [];
   });
-  for (const file of scoreFiles) applyScoreFile(file, traces, warnings);
+  applyScoreFiles(scoreFiles, traces, warnings);
   const [format = 'otlp', secondFormat] = new Set(records.map(([name]) => name));
   return { format: secondFormat ? 'mixed' : format, traces, warnings: [...earlier, ...warnings.list()] };
 }

@@ -46,8 +46,10 @@ export async function readFiles(paths: string | readonly string[]): Promise<Trac
       checkSize(total, found.size);
     }
   const files: TraceFile[] = [];
-  for (const [name, size] of found.values())
+  const named = new Set([paths].flat().map((path) => resolve(path)));
+  for (const [path, [name, size]] of found)
     files.push({
+      isUnordered: !named.has(path),
       name: name === '-' ? 'standard input' : name,
       content: await (size > 0 ? readFile(name) : readStream(name)),
     });

@@ -40,7 +40,7 @@ it('compares folders with scores from a table, and names an unknown attribute', 
   }
   writeFileSync(scores, rows.join('\n'));
   const { out } = await murmuration('trace', root, '--group-by', 'folder');
-  expect(out).toMatch(/Scores are from score\.scores\.csv/);
+  expect(out).toContain('Scores are from score.');
   const given = await murmuration('trace', join(root, 'solo'), '--scores', scores);
   expect(given.out).toContain('Scores are from score.');
   const halves = [rows.slice(0, 4), rows.slice(4, 8)].flatMap((half, i) => {

@@ -216,14 +216,10 @@ it('takes scores from the tables among the traces, each for its own folder', () 
     { name: 'runs/latency.csv', content: 'trace_id,seconds\nsolo-0,4' },
   ];
   const { groups, grouping } = summarize(files);
-  expect([grouping.scoreKey, ...groups.map(({ score }) => score?.mean)]).toEqual([
-    'score.results.csv',
-    0.5,
-    1,
-  ]);
+  expect([grouping.scoreKey, ...groups.map(({ score }) => score?.mean)]).toEqual(['score', 0.5, 1]);
   expect(parseTraces(files).warnings).toEqual([
     expect.stringContaining('latency.csv: a table without a score column'),
-    'runs/crew/results.csv: 1 of 3 scores match no trace id or file name.',
+    'Scores of runs/crew/results.csv that match no trace id or file name: 1 ("2").',
   ]);
 });
 

@@ -1,6 +1,8 @@
 /** The summary of a set of traces, which the library returns and `murmuration trace` prints. */
+import { matchScores } from '../groups/matchScores.ts';
 import { checkGroupOptions, type GroupOptions, type GroupReport, reportGroups } from '../groups/report.ts';
 import { type Run, runRow } from '../groups/runs.ts';
+import type { ScoreTable } from '../groups/scores.ts';
 import type { TraceSet } from '../model.ts';
 import { type AgentSummary, summarizeAgents } from './agents.ts';
 import { type Cost, computeCost, type Price, type Pricing } from './cost.ts';
@@ -36,6 +38,8 @@ export interface TraceSummary
 }
 
 export interface SummaryOptions extends GroupOptions {
+  /** Attributes to add, such as `score`, by trace id or file name in lower case. Each name must fit at most one run. */
+  scores?: ScoreTable;
   /** Prices of single models, which override those for all. */
   modelPrices?: ReadonlyMap<string, Partial<Price>>;
 }
@@ -59,7 +63,7 @@ export const createPricing = (
 export function summarizeTraces(
   { format, traces }: TraceSet,
   prices: Partial<Price> = {},
-  { modelPrices, ...groupOptions }: SummaryOptions = {},
+  { modelPrices, scores, ...groupOptions }: SummaryOptions = {},
 ): TraceSummary {
   const pricing = createPricing(prices, modelPrices);
   const withCost = <T extends Counts>({ bill, ...counts }: T): Priced<T> => {
@@ -68,6 +72,11 @@ export function summarizeTraces(
   };
   const timings = traces.map(analyzeTiming);
   const rows = traces.map(runRow);
+  if (scores)
+    groupOptions.addedScores = [
+      ...(groupOptions.addedScores ?? []),
+      matchScores({ name: 'scores', table: scores }, rows),
+    ];
   checkGroupOptions(rows, pricing, groupOptions);
   const { runs, ...report } = reportGroups(rows, pricing, groupOptions);
   return {
@@ -84,7 +93,10 @@ export function summarizeTraces(
     priceTable: PRICE_TABLE,
     ...report,
     traces: rows.map(
-      ({ attributes: _attributes, graph: _graph, lacksUsage: _lacksUsage, ...row }, index) => ({
+      (
+        { recordedId: _recordedId, attributes: _attributes, graph: _graph, lacksUsage: _lacksUsage, ...row },
+        index,
+      ) => ({
         ...withCost(row),
         label: runs[index].label,
         task: runs[index].task,

@@ -102,6 +102,13 @@ function proportionDifference(
   };
 }
 
+/** Two success rates differ by at most 100 points. */
+const clipToShares = ({ low, high, ...rest }: Mean): Mean => ({
+  ...rest,
+  low: low === null ? null : Math.max(-1, low),
+  high: high === null ? null : Math.min(1, high),
+});
+
 /** Group minus baseline. Paired if they share enough tasks, and at least half of those of the smaller one. */
 export function estimateDifference(
   group: readonly Run[],
@@ -118,10 +125,11 @@ export function estimateDifference(
   if (n === 0) return null;
   const means: Difference['means'] = [meanOf(a), meanOf(b)];
   if (measure === 'score' && isBinary(a) && isBinary(b))
-    return { ...proportionDifference(a, b, paired), n, paired, means };
+    return { ...clipToShares({ ...proportionDifference(a, b, paired), n }), paired, means };
   // Adding the half-widths in quadrature is a little wider than Welch's interval.
   const result = paired
     ? difference(a, b)
     : { mean: means[0] - means[1], half: Math.hypot(estimate(a).half, estimate(b).half) };
-  return { ...toMean(result, n), paired, means };
+  const areShares = measure === 'score' && [...a, ...b].every((value) => value >= 0 && value <= 1);
+  return { ...(areShares ? clipToShares(toMean(result, n)) : toMean(result, n)), paired, means };
 }

@@ -18,6 +18,7 @@ import {
   SCORE_DIRECTIONS,
   type ScoreDirection,
 } from './runs.ts';
+import { parseScore } from './scores.ts';
 
 export const RESOURCES = ['seconds', 'tokens', 'dollars'] as const;
 export type Resource = (typeof RESOURCES)[number];
@@ -173,6 +174,12 @@ export function splitRuns(runs: readonly Run[], key: string, baseline?: string):
   );
 }
 
+/** A crash counts as 0 beside scored runs. In a group whose other runs all lack a score, it would be the whole result. */
+function unscoreCrashes({ runs }: RunGroup, scoreKey: string): void {
+  const hasScores = runs.some(({ attributes }) => parseScore(attributeOf(attributes, scoreKey)) !== null);
+  if (!hasScores && runs.some(({ score }) => score === null)) for (const run of runs) run.score = null;
+}
+
 /** Notes on what the figures leave out. `runs` are those of `all` that have calls. */
 function describeGaps(all: readonly Run[], runs: readonly Run[], groupBy?: string): string[] {
   const notes: string[] = [];
@@ -198,7 +205,8 @@ export function reportGroups(
   const runs = all.filter(({ row }) => hasCalls(row));
   const { groupBy } = options;
   const groups = groupBy === undefined ? [] : splitRuns(runs, groupBy, resolveBaseline(options));
-  const { scoreDirection } = keys;
+  const { scoreKey, scoreDirection } = keys;
+  if (scoreKey !== null) for (const group of groups) unscoreCrashes(group, scoreKey);
   const scoreIsShare =
     scoreDirection === 'higher' && runs.every(({ score }) => score === null || (score >= 0 && score <= 1));
   return {

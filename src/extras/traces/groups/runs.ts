@@ -8,7 +8,15 @@ import { canonicalKey } from '../readers/attributes/collect.ts';
 import { addKnown } from '../usage.ts';
 import { asLabel } from '../values.ts';
 import { type AgentGraph, agentGraph } from './graph.ts';
-import { lookUpScore, parseScore, type ScoreTable, TABLE_SCORE, withoutExtension } from './scores.ts';
+import {
+  describeUnmatched,
+  joinScores,
+  type MatchedScores,
+  parseScore,
+  runKey,
+  TABLE_SCORE,
+  withoutExtension,
+} from './scores.ts';
 
 const SCORE_KEY = /^score\.|^(?:metadata\.|eval\.)?(?:score|reward|resolved|passed|correct)$/;
 /** Scores that measure a fault or an expense, unless their name negates it, as in "hallucination_free". */
@@ -24,6 +32,8 @@ const TASK_KEY =
 
 /** A trace without its spans. */
 export interface RunRow extends TraceRow, Pick<Trace, 'attributes'> {
+  /** The id that the file gives. The page changes `id` where several traces share one. */
+  recordedId: string;
   graph: AgentGraph;
   /** So many calls record no tokens that the run's totals cannot be compared with another's. */
   lacksUsage: boolean;
@@ -38,7 +48,8 @@ export interface RunOptions {
   taskKey?: string;
   /** Which scores are better. Default: higher, unless the score's name is that of a fault. */
   scoreDirection?: ScoreDirection;
-  scores?: ScoreTable;
+  /** The user's files of scores, in the order in which they were added. */
+  addedScores?: readonly MatchedScores[];
 }
 
 export interface Run {
@@ -63,7 +74,7 @@ export function runRow(trace: Trace): RunRow {
   const row = traceRow(trace);
   const uncounted = findUncountedCalls(trace.spans).filter(({ error }) => !error);
   const lacksUsage = uncounted.length > (1 - MIN_USAGE_SHARE) * row.llmCalls;
-  return { ...row, attributes: trace.attributes, graph: agentGraph(trace), lacksUsage };
+  return { ...row, recordedId: trace.id, attributes: trace.attributes, graph: agentGraph(trace), lacksUsage };
 }
 
 export const hasCalls = ({ llmCalls, toolCalls, inputTokens }: Omit<TraceRow, 'bill'>): boolean =>
@@ -126,7 +137,8 @@ function chooseScoring(
   const rank = (key: string): number => SCORE_DIRECTIONS.indexOf(guessDirection(key));
   const isScore = (key: string, value: string): boolean => SCORE_KEY.test(key) && parseScore(value) !== null;
   const scoreKeys = findKeys(attributesOfRuns, isScore).toSorted((a, b) => rank(a) - rank(b));
-  const usualKey = options.scores && scoreKeys.includes(TABLE_SCORE) ? TABLE_SCORE : scoreKeys.at(0);
+  const usualKey =
+    options.addedScores?.length && scoreKeys.includes(TABLE_SCORE) ? TABLE_SCORE : scoreKeys.at(0);
   const scoreKey = options.scoreKey ?? usualKey ?? null;
   return { scoreKeys, scoreKey, scoreDirection: options.scoreDirection ?? guessDirection(scoreKey ?? '') };
 }
@@ -156,11 +168,11 @@ function makeLabelsUnique(runs: readonly Run[]): void {
 
 /** The entry point: gives each run its label, task, score and totals. */
 export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options: RunOptions): RunSet {
-  const { scores } = options;
+  const { addedScores = [] } = options;
   // Each path is a list of segments, without the folders that all the files share.
   const paths = relativePaths(rows.map(({ file }) => file ?? undefined));
-  const fromTable = rows.map((row, index) => scores && lookUpScore(scores, row, paths[index]));
-  const attributesOfRuns = rows.map(({ attributes }, index) => ({ ...attributes, ...fromTable[index] }));
+  const table = joinScores(addedScores);
+  const attributesOfRuns = rows.map((row) => ({ ...row.attributes, ...table.get(runKey(row)) }));
   const scoring = chooseScoring(attributesOfRuns, options);
   const taskKey = options.taskKey ?? findKeys(attributesOfRuns, (key) => TASK_KEY.test(key)).at(0);
   const tracesPerFile = countBy(rows.filter(hasCalls).map(({ file }) => file));
@@ -187,9 +199,7 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
     };
   });
   makeLabelsUnique(runs);
-  // The rows of the user's table of scores that no run has used.
-  const unmatched = (scores?.size ?? 0) - new Set(fromTable.filter(Boolean)).size;
-  const notes = unmatched > 0 ? [`Scores that match no trace id or file name: ${unmatched}.`] : [];
+  const notes = describeUnmatched(addedScores);
   if (scoring.scoreDirection === 'lower' && options.scoreDirection === undefined)
     notes.push(`Judging by its name, less is better for ${scoring.scoreKey}, so it is no success rate.`);
   return {

@@ -1,19 +1,38 @@
-/** Reads the scores of runs from a table that the user supplies, and finds the row of each trace in it. */
+/** Reads the scores of runs from a table that the user supplies. `matchScores.ts` finds the run of each row. */
 import { cleanCell, columnKey } from '../../../input/delimited.ts';
 import type { CellTable } from '../../../input/tables/cells.ts';
 import { parseQuantity } from '../../../input/tables/quantity.ts';
 import { parseNumber } from '../../../input/numbers.ts';
 import { readTextTable } from '../../../input/tables/textTable.ts';
-import { withContext } from '../../../input/report.ts';
+import { listSome, quote } from '../../../input/report.ts';
 import { asLabel } from '../values.ts';
 
 /** The attribute under which the score of a table is kept. */
 export const TABLE_SCORE = 'score';
 
-/** Attributes to add to traces, by trace id or file name in lower case. */
-export type ScoreTable = ReadonlyMap<string, Record<string, string>>;
+/** The cells of a row, which become attributes of its run. Empty ones are left out. */
+type Cells = Record<string, string>;
+
+/** The rows by trace id or file name, in lower case. */
+export type ScoreTable = ReadonlyMap<string, Cells>;
+
+export interface ScoreFile {
+  name: string;
+  table: ScoreTable;
+}
+
+/** A file whose rows have been resolved to runs. */
+export interface MatchedScores {
+  name: string;
+  /** By `runKey`. */
+  byRun: ReadonlyMap<string, Cells>;
+  /** The names that fit no run. */
+  unmatched: readonly string[];
+}
 
 const ID_COLUMNS = ['traceid', 'trace', 'id', 'runid', 'run', 'file'];
+/** Those of them that no other kind of table has. */
+const TRACE_COLUMNS = ['traceid', 'trace', 'file'];
 const SCORE_COLUMNS = ['score', 'reward', 'success', 'passed', 'resolved', 'correct', 'outcome'];
 
 /** A number, or 1 and 0 for the usual words for success and failure. Null for anything else. */
@@ -35,17 +54,13 @@ function findColumn(header: readonly string[], names: readonly string[], otherwi
 export const withoutExtension = (path: string): string =>
   path.replace(/(?:\.(?:jsonl?|ndjson|traj|eval|log|gz))+$/i, '');
 
-/** The table's entry for a trace, by its id or its file. `path` is that file below a common folder. */
-export function lookUpScore(
-  scores: ScoreTable,
-  { id, file }: { id: string; file?: string | null },
-  path?: readonly string[],
-): Record<string, string> | undefined {
-  const files = [file, path?.join('/'), path?.at(-1)].flatMap((name) =>
-    name ? [name, withoutExtension(name)] : [],
-  );
-  return [id, ...files].map((key) => scores.get(key.toLowerCase())).find(Boolean);
-}
+/** A trace's id or path as it is compared: in lower case, with forward slashes and without a leading "./". */
+export const normalizeName = (name: string): string =>
+  name.toLowerCase().replaceAll('\\', '/').replace(/^\.\//, '');
+
+/** Identifies a run, also after other files have joined its import. */
+export const runKey = ({ file, recordedId }: { file: string | null; recordedId: string }): string =>
+  `${file}\n${recordedId}`;
 
 const readTable = (text: string): CellTable =>
   readTextTable(text, {
@@ -64,37 +79,53 @@ export function declaresScores(fileName: string, text: string): boolean {
   }
 }
 
+/** Whether a table declares scores, and names traces or has no header that says otherwise. */
+export function isAboutTraces(fileName: string, text: string): boolean {
+  if (!declaresScores(fileName, text)) return false;
+  const { names, hasHeader } = readTable(text);
+  return !hasHeader || names.some((name) => TRACE_COLUMNS.includes(columnKey(name)));
+}
+
 /** Reads a CSV of trace id and score. The header is optional; with one, further columns become attributes. */
 export function parseScoreTable(text: string): ScoreTable {
-  const { names, rows, hasHeader } = withContext('scores', () => readTable(text));
+  const { names, rows, hasHeader } = readTable(text);
   const header = hasHeader ? names : [];
   const idColumn = findColumn(header, ID_COLUMNS, 0);
   // Without a known name, the score is whichever of the first two columns is not the id.
   const scoreColumn = findColumn(header, SCORE_COLUMNS, idColumn === 1 ? 0 : 1);
-  const table = new Map<string, Record<string, string>>();
+  const table = new Map<string, Cells>();
   for (const { line, cells } of rows) {
-    const id = cleanCell(cells[idColumn] ?? '').toLowerCase();
+    const id = normalizeName(cleanCell(cells[idColumn] ?? ''));
     const score = cells[scoreColumn] ?? '';
     if (score !== '' && parseScore(score) === null)
-      throw new RangeError(`scores, line ${line}: "${asLabel(score)}"; expected a number, true or false`);
-    if (table.has(id))
-      throw new RangeError(`scores, line ${line}: "${asLabel(id)}" again; expected each trace once`);
+      throw new RangeError(`line ${line}: "${asLabel(score)}"; expected a number, true or false`);
+    if (table.has(id)) throw new RangeError(`line ${line}: "${asLabel(id)}" again; expected each trace once`);
     const others = header.flatMap((name, column) =>
       column === idColumn || column === scoreColumn || !cells[column]
         ? []
         : [[asLabel(name), asLabel(cells[column])]],
     );
-    table.set(id, { ...Object.fromEntries(others), [TABLE_SCORE]: score });
+    table.set(id, { ...Object.fromEntries(others), ...(score !== '' && { [TABLE_SCORE]: score }) });
   }
   return table;
 }
 
-/** The rows of both tables. Where both have a trace, the later table's cells win, unless they are empty. */
-export function joinScoreTables(earlier: ScoreTable | undefined, later: ScoreTable): ScoreTable {
-  const joined = new Map(earlier);
-  for (const [id, row] of later) {
-    const before = joined.get(id);
-    joined.set(id, { ...before, ...row, [TABLE_SCORE]: row[TABLE_SCORE] || (before?.[TABLE_SCORE] ?? '') });
-  }
+export function scoresDisagree(first: Cells | undefined, second: Cells): boolean {
+  const [a, b] = [first, second].map((cells) => parseScore(cells?.[TABLE_SCORE]));
+  return a !== null && b !== null && a !== b;
+}
+
+/** One table, by `runKey`. Where several files have a run, the latest one's cells win. */
+export function joinScores(files: readonly MatchedScores[]): Map<string, Cells> {
+  const joined = new Map<string, Cells>();
+  for (const { byRun } of files)
+    for (const [key, cells] of byRun) joined.set(key, { ...joined.get(key), ...cells });
   return joined;
 }
+
+export const describeUnmatched = (files: readonly MatchedScores[]): string[] =>
+  files.flatMap(({ name, unmatched }) =>
+    unmatched.length > 0
+      ? `Scores of ${name} that match no trace id or file name: ${unmatched.length} (${listSome(unmatched.map(quote), 2)}).`
+      : [],
+  );

@@ -1,5 +1,6 @@
-import { Fragment, type ReactNode } from 'react';
+import { Fragment, type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
+import { formatNumber } from '../../../app/common/format.ts';
 import type { ShownTrace } from './store/library.ts';
 import { type Prices, priceStore, toPricing } from './store/prices.ts';
 import { computeCost } from '../analysis/cost.ts';
@@ -15,6 +16,7 @@ import {
 import type { Replay } from '../replay/replay.ts';
 import { type Focus, LETTERS } from './focus.ts';
 import { PricesButton } from './PricesButton.tsx';
+import { useListedRuns } from './TraceList.tsx';
 
 /** A row of the table. */
 interface Total {
@@ -105,6 +107,24 @@ function FindingRows({ traces, onFocus }: SummaryProps): ReactNode {
   ));
 }
 
+/** The scores that the list of runs gives these traces, if it has any. */
+function ScoreRow({ traces }: Pick<SummaryProps, 'traces'>): ReactNode {
+  const runs = useListedRuns(useMemo(() => traces.map(({ source }) => source), [traces]));
+  const scores = traces.map(
+    ({ source, id }) => runs.find((run) => run.source === source && run.row.id === id)?.score ?? null,
+  );
+  if (scores.every((score) => score === null)) return null;
+  return (
+    <tr>
+      <th scope="row">Score</th>
+      {scores.map((score, index) => (
+        <td key={index}>{score === null ? UNKNOWN : formatNumber(score)}</td>
+      ))}
+      {traces.length > 1 && <td className="traces-change">{formatChange(scores[0], scores[1])}</td>}
+    </tr>
+  );
+}
+
 /** Totals and findings, with one column per trace. */
 export function Summary({ traces, onFocus }: SummaryProps): ReactNode {
   const prices = useStore(priceStore);
@@ -135,6 +155,7 @@ export function Summary({ traces, onFocus }: SummaryProps): ReactNode {
         </tr>
       </thead>
       <tbody>
+        <ScoreRow traces={traces} />
         {(hasOutcome ? [OUTCOME, ...TOTALS] : TOTALS).map((row) => (
           <tr key={row.label}>
             <th scope="row">

@@ -1,6 +1,7 @@
 import { type ReactNode, useMemo } from 'react';
 import { useStore } from 'zustand';
 import { formatNumber } from '../../../app/common/format.ts';
+import { groupingStore } from './store/grouping.ts';
 import { showTrace, type TraceSource } from './store/library.ts';
 import { priceStore, toPricing } from './store/prices.ts';
 import { formatCost, formatDuration, formatInteger, UNKNOWN } from '../display.ts';
@@ -50,12 +51,15 @@ const columns: Column<ListedRun>[] = [
 
 export function useListedRuns(sources: readonly TraceSource[]): ListedRun[] {
   const prices = useStore(priceStore);
+  const { choices } = useStore(groupingStore);
   return useMemo(
     () =>
       sources.flatMap((source) =>
-        describeRuns(source.rows, toPricing(prices), {}).runs.map((run) => ({ ...run, source })),
+        describeRuns(source.rows, toPricing(prices), choices.get(source.connection) ?? {}).runs.map(
+          (run) => ({ ...run, source }),
+        ),
       ),
-    [sources, prices],
+    [sources, prices, choices],
   );
 }
 

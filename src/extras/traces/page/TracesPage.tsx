@@ -1,17 +1,19 @@
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { formatLabels } from '../formats.ts';
-import { isTableFileName, MAX_TRACE_BYTES } from '../../../input/traceLimits.ts';
+import { MAX_TRACE_BYTES } from '../../../input/traceLimits.ts';
 import type { Route } from '../../../app/common/store/route.ts';
+import { AddedScores, ScoreRefusal } from './AddedScores.tsx';
 import { ImportWarnings } from './ImportWarnings.tsx';
 import { BackButton, OpenButtons } from './OpenButtons.tsx';
 import { OtherSources } from './OtherSources.tsx';
 import { droppedFiles } from '../../../app/common/store/droppedFiles.ts';
 import { openOrJoin, openText } from './store/folders.ts';
-import { addScores, findRunSource } from './store/grouping.ts';
+import { findRunSource } from './store/grouping.ts';
 import { markEntry } from './store/history.ts';
 import { followHistory, library, openExamples, openSample, reportError } from './store/library.ts';
 import { startListening } from './store/live.ts';
+import { findScoredSource } from './store/scores.ts';
 import { closeWorkflow, showLatestWorkflow } from './store/workflow.ts';
 import { usePageTitle } from '../../../app/common/usePageTitle.ts';
 import { useDropAndPaste } from '../../../app/common/useDropAndPaste.ts';
@@ -26,6 +28,7 @@ import './traces.css';
 function Chooser(): ReactNode {
   const { sources, shown, choosing } = useStore(library);
   const runs = useListedRuns(sources);
+  const scored = findScoredSource(sources);
   const compares = choosing === 'compare';
   return (
     <div className="traces-chooser">
@@ -49,6 +52,7 @@ function Chooser(): ReactNode {
       {sources.length > 0 && (
         <>
           <ImportWarnings sources={sources.slice(0, 1)} />
+          {scored && <AddedScores source={scored} />}
           <TraceList runs={runs} />
         </>
       )}
@@ -81,13 +85,6 @@ function openLink({ hash }: Route): void {
   else if (exampleIds) reportError(`example: "${exampleIds.join(',')}"; expected team or single.`);
 }
 
-/** A table dropped on a set of runs holds their scores. */
-function openDropped(files: File[]): Promise<void> {
-  const source = findRunSource(library.getState().sources);
-  const isTable = files.length === 1 && isTableFileName(files[0].name);
-  return source && isTable ? addScores(source, files[0]) : openOrJoin(files);
-}
-
 /** The list of imported traces, with an overview if the latest import has several runs. */
 function Library(): ReactNode {
   const { sources, choosing, isUnused } = useStore(library);
@@ -104,7 +101,7 @@ function onPaste({ target, clipboardData }: ClipboardEvent): void {
 }
 
 const onDrop = (transfer: DataTransfer): void =>
-  void droppedFiles(transfer).then(openDropped).catch(reportError);
+  void droppedFiles(transfer).then(openOrJoin).catch(reportError);
 
 /** The Traces section: the open traces or else the list of imports. Files can be dropped or pasted anywhere on it. */
 export function TracesPage({ hash, visit }: Route): ReactNode {
@@ -121,6 +118,7 @@ export function TracesPage({ hash, visit }: Route): ReactNode {
   return (
     <div className={isDragging ? 'traces traces-dragging' : 'traces'}>
       <StatusBar />
+      <ScoreRefusal />
       {shown ? <Workspace traces={shown} /> : <Library />}
       <WorkflowDialog />
     </div>

@@ -57,12 +57,14 @@ export class TraceService {
     this.records = records;
     this.traces = new Map();
     this.replayers = new Map();
+    const rows = traces.map(runRow);
     for (const [index, trace] of traces.entries()) {
       if (this.traces.has(trace.id)) trace.id += ` #${index}`;
+      rows[index].id = trace.id;
       this.traces.set(trace.id, trace);
     }
     const agentKeys = [...new Set(traces.flatMap((trace) => trace.agentKeys))].toSorted();
-    return { rows: traces.map(runRow), agentKey, agentKeys, hasWorkflow: hasWorkflow(traces), warnings };
+    return { rows, agentKey, agentKeys, hasWorkflow: hasWorkflow(traces), warnings };
   }
 
   /** Rebuilds the traces with agents named by an attribute, or by the built-in rules. */
@@ -82,7 +84,7 @@ export class TraceService {
   }
 
   async openFiles(files: readonly File[], onProgress: (fraction: number) => void): Promise<TraceListing> {
-    const contents = await readContents(files);
+    const contents = (await readContents(files)).map((file) => ({ ...file, isUnordered: true }));
     let reported = 0;
     const report = (fraction: number): void => {
       if (fraction < reported + PROGRESS_STEP) return;

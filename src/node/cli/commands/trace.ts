@@ -2,21 +2,18 @@
  * The `trace` command. It summarizes traces, replays one run after a change, learns a workflow from several runs, or
  * receives traces live. `analyze` chooses among the first three.
  */
-import { readFile, writeFile } from 'node:fs/promises';
+import { writeFile } from 'node:fs/promises';
 import { type Command, InvalidArgumentError, Option } from 'commander';
 import { encodeFile } from '../../../document/links/savedFile.ts';
 import { isObject } from '../../../engine/contract/values.ts';
-import { decodeText } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
 import { refuseForeignFile } from '../../package/ownFile.ts';
 import { replayTrace } from '../../package/replay.ts';
-import { readTraces } from '../../package/traces.ts';
 import type { WorkflowReport } from '../../package/workflow.ts';
 import { startReceiver } from '../../server/otlp/receiver.ts';
 import type { TraceSummary } from '../../../extras/traces/analysis/summary.ts';
 import { PRICE_KEYS, type Price } from '../../../extras/traces/analysis/cost.ts';
 import { SCORE_DIRECTIONS, type ScoreDirection } from '../../../extras/traces/groups/runs.ts';
-import { joinScoreTables, parseScoreTable, type ScoreTable } from '../../../extras/traces/groups/scores.ts';
 import type { Trace, TraceSet } from '../../../extras/traces/model.ts';
 import { asLabel, asNumber } from '../../../extras/traces/values.ts';
 import { listCaveats } from '../../../extras/traces/whatIf/caveats.ts';
@@ -30,6 +27,7 @@ import { formatTraceSummary } from '../text/traceSummary.ts';
 import { formatWorkflow } from '../text/workflow.ts';
 import { appFolder } from './open.ts';
 import { findOnlyRun, findRunToReplay, toChanges } from './traceReplay.ts';
+import { readScoredTraces } from './traceScores.ts';
 
 const OTLP_PORT = 4318;
 const MAX_WARNING_LENGTH = 600;
@@ -79,7 +77,7 @@ export function addTrace(program: Command): void {
     .option('--baseline <group>', 'the group that the others are compared with (default: the fewest agents)')
     .option(
       '--scores <file>',
-      'a CSV of trace id (or file name) and score; may be repeated',
+      'a CSV of trace id (or file name) and score; may be repeated, and the last score of a run counts',
       (path, paths: string[] | undefined = []) => [...paths, path],
     )
     .option('--score-key <key>', 'the attribute with the score, if the traces record several')
@@ -164,13 +162,6 @@ async function learn(traces: TraceSet, { predict, workflow, price }: TraceOption
   return report;
 }
 
-async function readScores(path: string): Promise<ScoreTable> {
-  const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
-    throw new RangeError(`--scores ${path}: ${error.code === 'ENOENT' ? 'no such file' : error.message}`);
-  });
-  return parseScoreTable(withContext(`--scores ${path}`, () => decodeText(bytes)));
-}
-
 function checkAgentKey({ traces }: TraceSet, key: string): void {
   if (traces.some(({ agentSources }) => agentSources.includes(key))) return;
   const known = [...new Set(traces.flatMap(({ agentKeys }) => agentKeys))].slice(0, MAX_LISTED_KEYS);
@@ -184,9 +175,7 @@ async function summarize(
   options: TraceOptions,
 ): Promise<{ traces: TraceSet; summary: TraceSummary }> {
   const { json, price, agentKey, groupBy, baseline, scoreKey, scoreDirection, taskKey } = options;
-  let scores: ScoreTable | undefined;
-  for (const path of options.scores ?? []) scores = joinScoreTables(scores, await readScores(path));
-  const traces = await readTraces(files, { agentKey });
+  const { traces, addedScores } = await readScoredTraces(files, options.scores ?? [], { agentKey });
   if (agentKey !== undefined) checkAgentKey(traces, agentKey);
   // The price table would slow the start of every other command.
   const { summarizeTraces } = await import('../../../extras/traces/analysis/summary.ts');
@@ -194,7 +183,7 @@ async function summarize(
     modelPrices: price,
     groupBy,
     baseline,
-    scores,
+    addedScores,
     scoreKey,
     scoreDirection,
     taskKey,

@@ -44,9 +44,11 @@ function agentTable({ agents, totals }: TraceSummary): string {
 
 function traceDetails({ traces }: TraceSummary): string {
   if (traces.length === 1) {
-    const [{ findings, outcome }] = traces;
+    const [{ findings, outcome, score }] = traces;
     const rows = findings.map(({ label, text, detail }) => [label, text, detail]);
-    return formatColumns(outcome ? [...rows, ['Outcome', outcome, '']] : rows);
+    if (outcome) rows.push(['Outcome', outcome, '']);
+    if (score !== null) rows.push(['Score', String(score), '']);
+    return formatColumns(rows);
   }
   const listed = traces.some(hasCalls) ? traces.filter(hasCalls) : traces;
   return formatTable(
@@ -58,7 +60,7 @@ function traceDetails({ traces }: TraceSummary): string {
       formatInteger(trace.errors),
       formatDuration(trace.durationSeconds),
       formatKnownCost(trace.cost, trace.outputIsLowerBound),
-      trace.outcome ?? String(trace.score ?? ''),
+      String(trace.score ?? trace.outcome ?? ''),
     ]),
   );
 }

@@ -1,6 +1,7 @@
-import { type ReactNode, useRef, useState } from 'react';
-import { addScores, chooseGrouping } from '../store/grouping.ts';
+import { type ReactNode, useRef } from 'react';
+import { chooseGrouping } from '../store/grouping.ts';
 import type { TraceSource } from '../store/library.ts';
+import { addScores } from '../store/scores.ts';
 import type { GroupReport } from '../../groups/report.ts';
 import { compareNames } from '../../values.ts';
 import { Picker } from '../../../../app/views/drawing/ToolbarControls.tsx';
@@ -22,14 +23,12 @@ const DIRECTIONS = [
 const toOptions = (ids: readonly string[]): { id: string; label: string }[] =>
   ids.map((id) => ({ id, label: id }));
 
-function ScoresButton({ source }: { source: TraceSource }): ReactNode {
+function ScoresButton(): ReactNode {
   const input = useRef<HTMLInputElement>(null);
-  const [error, setError] = useState('');
   const open = (element: HTMLInputElement): void => {
     const file = element.files?.[0];
     element.value = '';
-    setError('');
-    if (file) addScores(source, file).catch((cause: Error) => setError(cause.message));
+    if (file) void addScores([file]);
   };
   return (
     <>
@@ -49,11 +48,6 @@ function ScoresButton({ source }: { source: TraceSource }): ReactNode {
         aria-label="Scores file"
         onChange={(event) => open(event.target)}
       />
-      {error && (
-        <span className="control-error" role="alert">
-          {error}
-        </span>
-      )}
     </>
   );
 }
@@ -94,7 +88,7 @@ export function GroupControls({ source, report }: { source: TraceSource; report:
           onChange={(id) => chooseGrouping(source, { scoreDirection: id === 'lower' ? 'lower' : 'higher' })}
         />
       )}
-      <ScoresButton source={source} />
+      <ScoresButton />
     </>
   );
 }

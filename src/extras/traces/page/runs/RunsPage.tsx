@@ -5,6 +5,7 @@ import { foldersOf, removeFolder } from '../store/folders.ts';
 import { groupingStore } from '../store/grouping.ts';
 import type { TraceSource } from '../store/library.ts';
 import { formatCount } from '../../../../app/common/format.ts';
+import { AddedScores } from '../AddedScores.tsx';
 import { BackButton, OpenButtons } from '../OpenButtons.tsx';
 import { ImportWarnings } from '../ImportWarnings.tsx';
 import { OtherSources } from '../OtherSources.tsx';
@@ -70,6 +71,7 @@ export function RunsPage({
         <BackButton />
       </div>
       <Folders source={source} />
+      <AddedScores source={source} />
       <RunOverview source={source} report={report} />
       <ImportWarnings sources={[source]} />
       <h2>Traces</h2>

@@ -9,6 +9,7 @@ import { withPath } from '../../../../app/common/store/droppedFiles.ts';
 import { offerFlowchart } from '../../../../app/common/store/flowcharts.ts';
 import { chooseGrouping, groupingStore } from './grouping.ts';
 import { closeSource, library, openFiles, type TraceSource } from './library.ts';
+import { addScores, claimsToScoreRuns, keepScoresOf, scoresOpenRuns } from './scores.ts';
 
 const folderOf = ({ name }: File): string => name.slice(0, Math.max(0, name.indexOf('/')));
 
@@ -46,13 +47,18 @@ export function joinFolders(earlier: readonly File[], added: readonly File[]): F
 
 /** Reads `files` in place of an import, and keeps the scores that were added to it. On failure, the import stays. */
 async function replaceSource(source: TraceSource, files: readonly File[]): Promise<void> {
-  const { scores, scoreKey, scoreDirection } = groupingStore.getState().choices.get(source.connection) ?? {};
+  const { addedScores, scoreKey, scoreDirection } =
+    groupingStore.getState().choices.get(source.connection) ?? {};
   await openFiles(files);
   const [opened] = library.getState().sources;
   // The newest import comes first. If it is not this one, reading failed or was cancelled.
   if (opened.files !== files) return;
   closeSource(source);
-  chooseGrouping(opened, { scores, scoreKey, scoreDirection });
+  chooseGrouping(opened, {
+    addedScores: addedScores && keepScoresOf(opened.rows, addedScores),
+    scoreKey,
+    scoreDirection,
+  });
 }
 
 /** Whether the next folder joins the latest import. */
@@ -60,12 +66,15 @@ export const joinsFolders = ({ sources, choosing }: ReturnType<typeof library.ge
   choosing !== 'compare' && foldersOf(sources.at(0)?.files).length > 0;
 
 /**
- * Opens files that were given to the Traces page. Those of another kind are passed on, and a folder joins the open
- * ones.
+ * Opens files that were given to the Traces page. Scores go to the open runs, files of another kind are passed on, and
+ * a folder joins the open ones.
  */
 export async function openOrJoin(files: readonly File[]): Promise<void> {
   if (await openOwnFiles(files)) return;
+  if (await scoresOpenRuns(files)) return addScores(files);
   if ((await offerFlowchart(files)) || (await offerToAttempts(files))) return;
+  // These are refused, with the reason.
+  if (await claimsToScoreRuns(files)) return addScores(files);
   // A table on its own is never a trace.
   if (files.length === 1 && isTableFileName(files[0].name)) return askForKind(files[0]);
   const state = library.getState();

@@ -1,10 +1,7 @@
 /** How the runs of each import are grouped and scored. */
 import { createStore } from 'zustand/vanilla';
-import { decodeText } from '../../../../input/decode.ts';
 import type { GroupOptions } from '../../groups/report.ts';
 import { hasCalls } from '../../groups/runs.ts';
-import { joinScoreTables, parseScoreTable } from '../../groups/scores.ts';
-import { MAX_SCORE_BYTES } from '../../../../input/traceLimits.ts';
 import type { TraceConnection } from './connection.ts';
 import { library, type TraceSource } from './library.ts';
 
@@ -26,16 +23,4 @@ export function chooseGrouping({ connection }: TraceSource, change: GroupChoices
   const open = new Set(library.getState().sources.map((source) => source.connection));
   const choices = new Map([...groupingStore.getState().choices].filter(([key]) => open.has(key)));
   groupingStore.setState({ choices: choices.set(connection, { ...choices.get(connection), ...change }) });
-}
-
-/**
- * Adds a table of scores to those of an import's runs. A run that is scored again gets the later score. An invalid
- * file rejects with a RangeError.
- */
-export async function addScores(source: TraceSource, file: File): Promise<void> {
-  if (file.size > MAX_SCORE_BYTES)
-    throw new RangeError(`scores: too large; expected at most ${MAX_SCORE_BYTES / 1e6} MB`);
-  const added = parseScoreTable(decodeText(new Uint8Array(await file.arrayBuffer())));
-  const scores = joinScoreTables(groupingStore.getState().choices.get(source.connection)?.scores, added);
-  chooseGrouping(source, { scores, scoreKey: undefined, scoreDirection: undefined });
 }

@@ -1,0 +1,121 @@
+/** The files of scores that the user adds to an import. Each is resolved to that import's runs when it is added. */
+import { createStore } from 'zustand/vanilla';
+import { errorText } from '../../../../engine/contract/values.ts';
+import { decodeText } from '../../../../input/decode.ts';
+import { withContext } from '../../../../input/report.ts';
+import { isTableFileName, MAX_SCORE_BYTES } from '../../../../input/traceLimits.ts';
+import {
+  AmbiguousScores,
+  checkAgreement,
+  matchScores,
+  namesAnyRun,
+  runsIn,
+} from '../../groups/matchScores.ts';
+import type { RunRow } from '../../groups/runs.ts';
+import {
+  isAboutTraces,
+  type MatchedScores,
+  parseScoreTable,
+  runKey,
+  type ScoreFile,
+} from '../../groups/scores.ts';
+import { chooseGrouping, groupingStore } from './grouping.ts';
+import { isExample, library, type TraceSource } from './library.ts';
+
+/** Why the latest files were not added. `folders` are offered if choosing one would settle it. */
+interface Refusal {
+  message: string;
+  files: readonly File[];
+  folders: readonly string[];
+}
+
+export const scoreRefusalStore = createStore<Refusal | null>(() => null);
+
+export const dismissRefusal = (): void => scoreRefusalStore.setState(null, true);
+
+// A refusal is about the runs that were open then.
+library.subscribe(({ sources }, before) => {
+  if (sources.at(0)?.connection !== before.sources.at(0)?.connection) dismissRefusal();
+});
+
+/** The import that scores are added to: the latest of the user's own. */
+export const findScoredSource = (sources: readonly TraceSource[]): TraceSource | undefined =>
+  sources.find(({ origin }) => !isExample(origin));
+
+const scoresOf = ({ connection }: TraceSource): readonly MatchedScores[] =>
+  groupingStore.getState().choices.get(connection)?.addedScores ?? [];
+
+async function readText(file: File): Promise<string> {
+  if (file.size > MAX_SCORE_BYTES)
+    throw new RangeError(`${file.name}: too large; expected at most ${MAX_SCORE_BYTES / 1e6} MB`);
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  return withContext(file.name, () => decodeText(bytes));
+}
+
+async function readScores(file: File): Promise<ScoreFile> {
+  const text = await readText(file);
+  return { name: file.name, table: withContext(file.name, () => parseScoreTable(text)) };
+}
+
+function matchToFolder(file: ScoreFile, { rows }: TraceSource, folder: string): MatchedScores {
+  const scores = matchScores(file, runsIn(rows, folder));
+  if (scores.byRun.size === 0)
+    throw new RangeError(`${file.name}: no row matches the trace id or file name of an open run`);
+  return scores;
+}
+
+/** Adds all of the files to the runs in `folder`, or else none and says why. A run gets the score that was added last. */
+export async function addScores(files: readonly File[], folder = ''): Promise<void> {
+  try {
+    const tables = await Promise.all(files.map(readScores));
+    const source = findScoredSource(library.getState().sources);
+    if (!source) throw new RangeError(`${files[0].name}: no traces of yours are open; open them first`);
+    const added = tables.map((table) => matchToFolder(table, source, folder));
+    for (const scores of added) checkAgreement(scores, added);
+    const addedScores = [...scoresOf(source), ...added];
+    chooseGrouping(source, { addedScores, scoreKey: undefined, scoreDirection: undefined });
+    dismissRefusal();
+  } catch (error) {
+    // Several files may each be meant for another folder.
+    const folders = error instanceof AmbiguousScores && files.length === 1 ? error.folders : [];
+    scoreRefusalStore.setState({ message: errorText(error), files, folders }, true);
+  }
+}
+
+export function removeScores(source: TraceSource, removed: MatchedScores): void {
+  // The removed file may have had the column that the runs are grouped by.
+  const columns = new Set([...removed.byRun.values()].flatMap((cells) => Object.keys(cells)));
+  const { groupBy } = groupingStore.getState().choices.get(source.connection) ?? {};
+  chooseGrouping(source, {
+    addedScores: scoresOf(source).filter((scores) => scores !== removed),
+    scoreKey: undefined,
+    scoreDirection: undefined,
+    ...(groupBy && columns.has(groupBy) && { groupBy: undefined, baseline: undefined }),
+  });
+}
+
+/** The scores of those runs that are still open, so that another run of the same name cannot inherit one. */
+export function keepScoresOf(rows: readonly RunRow[], added: readonly MatchedScores[]): MatchedScores[] {
+  const open = new Set(rows.map(runKey));
+  return added
+    .map((scores) => ({ ...scores, byRun: new Map([...scores.byRun].filter(([key]) => open.has(key))) }))
+    .filter(({ byRun }) => byRun.size > 0);
+}
+
+/** Whether all files are tables, of which one passes `test`. A table that cannot be read does not. */
+async function hasTable(files: readonly File[], test: (file: File) => Promise<boolean>): Promise<boolean> {
+  if (!files.every(({ name }) => isTableFileName(name))) return false;
+  return (await Promise.all(files.map((file) => test(file).catch(() => false)))).includes(true);
+}
+
+/** Whether the files are tables of scores with a row for an open run. */
+export async function scoresOpenRuns(files: readonly File[]): Promise<boolean> {
+  const source = findScoredSource(library.getState().sources);
+  return (
+    source !== undefined && hasTable(files, async (file) => namesAnyRun(await readScores(file), source.rows))
+  );
+}
+
+/** Whether the files say that they hold the scores of traces, though these may not be open or the rows not valid. */
+export const claimsToScoreRuns = (files: readonly File[]): Promise<boolean> =>
+  hasTable(files, async (file) => isAboutTraces(file.name, await readText(file)));
