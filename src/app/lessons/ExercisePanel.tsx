@@ -12,8 +12,9 @@ import { showError } from '../common/store/errors.ts';
 import { useAsync } from '../common/useAsync.ts';
 import { HintButton } from './HintButton.tsx';
 import { Passage } from './Passage.tsx';
+import { programOf } from './store/changes.ts';
 import { skipToTime } from './store/verdict.ts';
-import { programOf, type WorkEvent } from './store/work.ts';
+import type { WorkEvent } from './store/work.ts';
 
 interface ExercisePanelProps {
   exercise: Exercise;

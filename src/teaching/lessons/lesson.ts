@@ -36,6 +36,8 @@ export interface Prediction {
   id?: string;
   prompt: string;
   options: readonly string[];
+  /** By the text of an option that students may have chosen, the text that replaced it. Null if none did. */
+  reworded?: Readonly<Record<string, string | null>>;
   /** Index of the correct option. */
   answer: number;
   explanation?: string;

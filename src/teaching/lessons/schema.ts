@@ -10,6 +10,7 @@ import {
   oneOf,
   optional,
   positive,
+  recordOf,
   requireObject,
   shortText,
   wholeNumber,
@@ -53,6 +54,10 @@ const prose = optional({
   accepts: (value) => typeof value === 'string' && value.length <= MAX_TEXT_LENGTH,
   expected: `text of at most ${MAX_TEXT_LENGTH} characters`,
 });
+const successor: FieldRule = {
+  accepts: (value) => value === null || typeof value === 'string',
+  expected: 'text or null',
+};
 const texts = optional(listOf(shortText, 'a list of short texts'));
 export const flag = optional(oneOf([true, false]));
 export const object = optional({ accepts: isObject, expected: 'an object' });
@@ -97,6 +102,7 @@ function checkPrediction(json: unknown): void {
     id: optional(title),
     prompt: title,
     options: list(2, MAX_OPTIONS, 'options'),
+    reworded: optional(recordOf(successor, 'an object that gives earlier options their new text, or null')),
     answer: wholeNumber,
     explanation: prose,
     picture: optional(oneOf(setupPictures)),

@@ -2,6 +2,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
+import { findAnswer } from '../../../src/app/lessons/store/options.ts';
 import { stubBrowser } from '../fakeBrowser.ts';
 
 stubBrowser();
@@ -12,8 +13,8 @@ const { buildRoster } = await import('../../../src/app/lessons/results/store/ros
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
 const versions = await import('../../../src/app/lessons/store/handedOut.ts');
 const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/store/identity.ts');
-const { inheritProgress } = await import('../../../src/app/lessons/store/inheritProgress.ts');
-const { formerProgressKey } = await import('../../../src/app/lessons/store/progress.ts');
+const { inheritProgress } = await import('../../../src/app/lessons/store/former/inheritProgress.ts');
+const { formerProgressKey } = await import('../../../src/app/lessons/store/former/upgrade.ts');
 const { encodeResultFile, readResult } = await import('../../../src/app/lessons/store/resultFile.ts');
 const { recordWork } = await import('../../../src/app/lessons/store/learner.ts');
 const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
@@ -62,6 +63,22 @@ describe('a draft', () => {
     expect([{ answer: 0 }, { prompt: 'Which?' }].map(isAskedAfter)).toEqual([false, true]);
     versions.settleQuestion(id, 0, true);
     expect([{ answer: 1 }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([false, true]);
+  });
+
+  it('follows an option through the rewordings that its author has declared', () => {
+    const id = drafts.createDraft(lesson);
+    function reword(options: string[], reworded: Record<string, string | null>) {
+      versions.handOut(draftOf(id).lesson);
+      const { lesson: own } = draftOf(id);
+      const step = { ...own.steps[0], prediction: { ...own.steps[0].prediction!, options } };
+      drafts.saveDraft(id, { ...own, steps: [step] });
+      versions.settleQuestion(id, 0, true, reworded);
+      const settled = draftOf(id).lesson.steps[0];
+      expect(versions.findUnsettledQuestion(draftOf(id), settled)).toBeUndefined();
+      return [0, 1].map((answer) => findAnswer({ ...prediction, answer }, settled.prediction!));
+    }
+    expect(reword(['After', 'Before'], { Sooner: 'Before', Later: 'After' })).toEqual([1, 0]);
+    expect(reword(['Earlier', 'Never'], { Before: 'Earlier', After: null })).toEqual([0, undefined]);
   });
 
   it('of someone else’s lesson is a new lesson, unless its author says otherwise', () => {

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { omitDefaultDisplay } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';

@@ -2,7 +2,7 @@
 import { csvParse } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { identifyLesson } from '../../../src/app/lessons/store/identity.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
 import { workOf } from '../../../src/app/lessons/store/work.ts';
 import { mapTable } from '../../../src/app/views/sweep/draw/table.ts';

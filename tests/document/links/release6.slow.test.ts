@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { scoreOf } from '../../../src/app/lessons/results/store/grades.ts';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';

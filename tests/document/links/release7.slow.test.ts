@@ -1,6 +1,6 @@
 /** What release 0.7 added must still be accepted. Its files are frozen in corpus/release-0.7. */
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';

@@ -1,7 +1,7 @@
 /** What release 0.8 added must still be accepted. Its files are frozen in corpus/release-0.8. */
 import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadJson, loadLink } from '../../../src/document/links/load.ts';
 import { documentToJson } from '../../../src/document/links/savedFile.ts';

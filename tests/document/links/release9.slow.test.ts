@@ -1,7 +1,7 @@
 /** What release 0.9 added must still be accepted. Its files are frozen in corpus/release-0.9. */
 import { describe, expect, it } from 'vitest';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import * as library from '../../../src/node/package/index.ts';

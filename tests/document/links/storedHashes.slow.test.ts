@@ -6,7 +6,7 @@ import '../../../src/node/package/sandbox.ts';
 import { readFileSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { hashTask, hasTask, identifyLesson } from '../../../src/app/lessons/store/identity.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { versionOf } from '../../../src/document/links/exampleLink.ts';
 import { exampleVersions } from '../../../src/document/links/exampleVersions.ts';
 import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';

@@ -14,7 +14,8 @@ import { applySolution, attemptOf, checkChallenge } from '../../../src/app/lesso
 import { applyChanges, type Changes, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { includesResults } from '../../../src/app/lessons/store/handover.ts';
 import { hashLessonText, identifyLesson } from '../../../src/app/lessons/store/identity.ts';
-import { formerProgressKey, noProgress } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
+import { noProgress } from '../../../src/app/lessons/store/progress.ts';
 import {
   encodeResultFile,
   readResult,
@@ -323,6 +324,7 @@ describe('a class’s files', () => {
       { options: ['b', 'a', 'c'], answer: 0, mark: { answer: 0, isCorrect: true } },
       { options: ['b', 'a', 'c'], answer: 1, mark: { answer: 0, isCorrect: false } },
       { options: ['a', 'B', 'c'], answer: 1, mark: { answer: 1, isCorrect: true } },
+      { options: ['B.', 'A.', 'c'], answer: 0, mark: { answer: 0, isCorrect: true } },
       { options: ['a', 'c'], answer: 1, mark: undefined },
     ])('follow the chosen option to $options, where $answer is correct', ({ mark, ...change }) => {
       const { marks } = studentOf(resultOn(versionWith(1, {})), [versionWith(2, change)]);

@@ -12,6 +12,7 @@ import {
   lessonWork,
   listDrafts,
   saveDraft,
+  selectedSteps,
 } from '../store/drafts.ts';
 import { newStep } from '../store/newParts.ts';
 import type { Catalog } from '../../../document/parameters.ts';
@@ -91,6 +92,7 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
     }
     const id = draftId || createDraft(emptyLesson);
     saveDraft(id, lesson);
+    selectedSteps.set(id, index);
     showNotice({
       id: 'lesson-added',
       text: `Saved as step ${index + 1} of “${lesson.title}”.`,

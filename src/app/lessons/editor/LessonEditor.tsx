@@ -3,7 +3,7 @@ import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { lessonWork, readDraft, saveDraft, selectDraft } from '../store/drafts.ts';
+import { lessonWork, readDraft, saveDraft, selectDraft, selectedSteps } from '../store/drafts.ts';
 import { findUnsettledQuestion, handOut, settleQuestion } from '../store/handedOut.ts';
 import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
@@ -24,9 +24,6 @@ import { StepEditor } from './StepEditor.tsx';
 import { StepPreview } from './StepPreview.tsx';
 import { EndingFields } from './TourFields.tsx';
 import './editor.css';
-
-/** The selected step of each draft, so that returning from a preview continues there. */
-const selections = new Map<string, number>();
 
 function Details({
   lesson,
@@ -73,7 +70,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const stored = useStore(lessonWork.store, (drafts) => drafts.get(id));
   const draft = useMemo(() => stored && readDraft(id, stored), [id, stored]);
   const isUnstored = useStore(unsavedStore, (items) => items.has(keyOf({ kind: 'lesson', id })));
-  const [selected, setSelected] = useState(selections.get(id) ?? DETAILS);
+  const [selected, setSelected] = useState(selectedSteps.get(id) ?? DETAILS);
   const [problem, setProblem] = useState<Problem>();
   const form = useRef<HTMLDivElement>(null);
   // The packed lesson while the Share dialog is open, and otherwise empty.
@@ -82,7 +79,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   useEffect(() => {
     dismissNotice('lesson-added');
     selectDraft(id);
-    selections.set(id, selected);
+    selectedSteps.set(id, selected);
   }, [id, selected]);
   useEffect(() => {
     if (problem?.field && form.current) focusField(form.current, problem.field);
@@ -166,12 +163,13 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
             isTour={lesson.tour === true}
             onChange={changeStep}
           >
-            {earlier && (
+            {earlier && step.prediction && (
               <SameQuestion
                 earlier={earlier}
-                onSettle={(isSame) => {
+                prediction={step.prediction}
+                onSettle={(isSame, reworded) => {
                   setProblem(undefined);
-                  settleQuestion(id, selected, isSame);
+                  settleQuestion(id, selected, isSame, reworded);
                 }}
               />
             )}

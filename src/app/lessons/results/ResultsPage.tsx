@@ -144,11 +144,11 @@ export function ResultsPage(): ReactNode {
         </ul>
       )}
       {showsNames &&
-        doubts.map(({ id, index, earlier }) => (
+        doubts.map(({ id, index, ...questions }) => (
           <SameQuestion
             key={`${id} ${index}`}
-            earlier={earlier}
-            onSettle={(isSame) => settleQuestion(id, index, isSame)}
+            {...questions}
+            onSettle={(isSame, reworded) => settleQuestion(id, index, isSame, reworded)}
           >
             Your draft has other words and another correct option in step {index + 1}, so the marks depend on
             this.

@@ -7,7 +7,8 @@ import { PRESETS, presetPaths } from '../../../content/schema/presets.ts';
 import type { Solution, Stage } from '../../../teaching/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
-import { type Scenario, several, single } from '../../../engine/contract/scenario.ts';
+import { programsOf } from '../../../engine/contract/program.ts';
+import { type Choice, type Scenario, several, single } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isSameValue, withValue } from '../../../document/parameters.ts';
 import type { Attempt, Start } from './challenge.ts';
@@ -117,4 +118,10 @@ export function applyChanges(
 /** The changes as a lesson stores its own solution, which cannot remove a module. */
 export function toSolution({ set, actions }: Changes): Solution | undefined {
   return Object.values(set).includes(null) ? undefined : { set: set as Solution['set'], commands: actions };
+}
+
+/** An exercise's program with the values of its sliders. */
+export function programOf(scenario: Scenario): Choice | undefined {
+  const program = programsOf(scenario).at(0);
+  return program && scenario[program.family];
 }

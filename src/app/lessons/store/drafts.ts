@@ -8,7 +8,8 @@ import { isEditingLessonStore } from '../../common/store/handover.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { findItem, newWorkId } from '../../common/store/work/items.ts';
-import { isGraded, withFrozenIds } from './identity.ts';
+import { upgradeDraft } from './former/upgrade.ts';
+import { withFrozenIds } from './identity.ts';
 
 /** A draft may be incomplete. It is validated when it is played, saved or shared. */
 interface StoredDraft extends Lesson {
@@ -24,13 +25,8 @@ export interface Draft {
   sameQuestions: readonly string[];
 }
 
-/** A draft without an id was stored by an earlier release, and may have been handed out as it is. */
 export function readDraft(id: string, { handedOut = [], sameQuestions = [], ...lesson }: StoredDraft): Draft {
-  if (lesson.id !== undefined) return { lesson, handedOut, sameQuestions };
-  const frozen = withFrozenIds(lesson);
-  return lesson.steps.some(isGraded)
-    ? { lesson: frozen, handedOut: [frozen], sameQuestions }
-    : { lesson: { ...frozen, id }, handedOut, sameQuestions };
+  return { lesson, handedOut, sameQuestions, ...(lesson.id === undefined && upgradeDraft(id, lesson)) };
 }
 
 export const lessonWork = openCollection<StoredDraft>('lesson', {
@@ -58,6 +54,9 @@ export function findDraft(id: string): Draft | undefined {
 }
 
 let lastEditedId = '';
+
+/** The index of the step at which the editor opens each draft: the one that was last selected or added. */
+export const selectedSteps = new Map<string, number>();
 
 /** The draft that "Add to lesson" suggests. */
 export const currentDraftId = (): string | undefined =>

@@ -4,7 +4,7 @@ import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
 import { type Draft, findDraft, listDrafts, saveDraft, writeDraft } from './drafts.ts';
 import { hashWording, identifyLesson } from './identity.ts';
-import { findAnswer } from './work.ts';
+import { findAnswer } from './options.ts';
 
 function gradedContentOf(lesson: Lesson): string {
   const { title, tasks, runs } = identifyLesson(lesson);
@@ -39,22 +39,36 @@ export function findUnsettledQuestion(
 }
 
 /** The unsettled questions whose correct option has changed too. No mark is known until the author has settled them. */
-export const listDoubtfulKeys = (draft: Draft): { index: number; earlier: Prediction }[] =>
+export const listDoubtfulKeys = (
+  draft: Draft,
+): { index: number; earlier: Prediction; prediction: Prediction }[] =>
   draft.lesson.steps.flatMap((step, index) => {
     const earlier = findUnsettledQuestion(draft, step);
-    const isDoubtful = earlier && findAnswer(step.prediction ?? {}, earlier) !== earlier.answer;
-    return isDoubtful ? { index, earlier } : [];
+    const { prediction } = step;
+    const isDoubtful = earlier && prediction && findAnswer(prediction, earlier) !== earlier.answer;
+    return isDoubtful ? { index, earlier, prediction } : [];
   });
 
 /** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
-export function settleQuestion(id: string, index: number, isSame: boolean): void {
+export function settleQuestion(
+  id: string,
+  index: number,
+  isSame: boolean,
+  reworded?: Prediction['reworded'],
+): void {
   const draft = findDraft(id);
   const prediction = draft?.lesson.steps[index].prediction;
   if (!draft || !prediction) return;
   const { lesson, sameQuestions } = draft;
-  if (isSame) return writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, hashWording(prediction)] });
-  const replaced = { ...lesson.steps[index], prediction: { ...prediction, id: undefined } };
-  saveDraft(id, { ...lesson, steps: lesson.steps.with(index, replaced) });
+  const all = { ...prediction.reworded, ...reworded };
+  const settled = isSame
+    ? { ...prediction, reworded: Object.keys(all).length > 0 ? all : undefined }
+    : { ...prediction, id: undefined, reworded: undefined };
+  if (isSame) writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, hashWording(prediction)] });
+  saveDraft(id, {
+    ...lesson,
+    steps: lesson.steps.with(index, { ...lesson.steps[index], prediction: settled }),
+  });
 }
 
 /** A draft's versions for grading, newest first. An unsettled question counts as students have it. */

@@ -13,6 +13,8 @@ export interface LessonIdentity {
   runs: string;
 }
 
+export type Version = LessonIdentity & { lesson: Lesson };
+
 /** Progress and result files store this hash, so it must not change. */
 export function hashLessonText(text: string): string {
   let hash = 0;

@@ -12,7 +12,7 @@ import { CODE_NOTICE } from '../../../programs/limits.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { identifyLesson, lessonIdOf } from './identity.ts';
-import { inheritProgress } from './inheritProgress.ts';
+import { inheritProgress } from './former/inheritProgress.ts';
 import type { OpenedLesson } from './storedProgress.ts';
 
 function reportNotices({ lesson, notices }: LoadedLesson): Lesson {

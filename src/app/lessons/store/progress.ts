@@ -1,11 +1,8 @@
 /** How far a reader has got in a lesson, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/schema/document.ts';
-import { packJson, unpackJson } from '../../../document/links/packedJson.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
-import { originalId, PACKED_PREFIX } from '../../../teaching/lessons/links.ts';
-import { isObject } from '../../../engine/contract/values.ts';
 import type { CheckedAttempt } from './attempts.ts';
-import { hashLessonText, type LessonIdentity } from './identity.ts';
+import type { LessonIdentity } from './identity.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
 export const SKIPPED = -1;
@@ -40,21 +37,4 @@ export function findPlace({ steps }: Lesson, { step, stepId }: Progress): number
   return Math.max(index, 0);
 }
 
-/** The revision of the models that stored keys were hashed with, whatever the present one. */
-const KEY_REVISION = 2;
-
-/** Steps gain their example's display settings when an older lesson is opened, which must not change its key. */
-const withoutDisplay = (lesson: object): object =>
-  JSON.parse(
-    JSON.stringify(lesson, (key, value) => (key === 'display' && isObject(value) ? undefined : value)),
-  );
-
-/** The key under which releases up to 0.14 stored a lesson's progress. `id` must be valid. */
-export function formerProgressKey(id: string): string {
-  if (!id.startsWith(PACKED_PREFIX)) return originalId(id);
-  const json = unpackJson(id.slice(PACKED_PREFIX.length));
-  const isLater = isObject(json) && Number(json.models) > KEY_REVISION;
-  return hashLessonText(
-    isLater ? PACKED_PREFIX + packJson({ ...withoutDisplay(json), models: KEY_REVISION }) : id,
-  );
-}
+export { formerProgressKey } from './former/upgrade.ts';

@@ -1,7 +1,8 @@
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { hasTask } from './identity.ts';
+import { findAnswer } from './options.ts';
 import type { Progress } from './progress.ts';
-import { findAnswer, workOf } from './work.ts';
+import { workOf } from './work.ts';
 
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {

@@ -5,6 +5,7 @@ import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { storedRecords } from '../../common/store/storedRecords.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { newWorkId } from '../../common/store/work/items.ts';
+import { isHashedKey } from './former/upgrade.ts';
 import { identifyLesson } from './identity.ts';
 import { findPlace, noProgress, type Progress } from './progress.ts';
 import { encodeResultFile } from './resultFile.ts';
@@ -18,9 +19,6 @@ export interface OpenedLesson {
   lesson: Lesson;
 }
 
-/** Progress that was stored before 0.15 under a hash has no address, until its lesson is opened again. */
-const isHash = (id: string): boolean => /^\d+-\d+$/.test(id);
-
 export const progressWork = openCollection<Progress>('progress', {
   isValid: ({ step, answers, solved }) =>
     Number.isInteger(step) && Number(step) >= 0 && isObject(answers) && isObject(solved),
@@ -30,7 +28,7 @@ export const progressWork = openCollection<Progress>('progress', {
   }),
   linkOf(id, progress) {
     if (progress?.opened) return lessonLink(progress.opened.id);
-    return isHash(id) ? undefined : lessonLink(id);
+    return isHashedKey(id) ? undefined : lessonLink(id);
   },
   toFile(progress) {
     const { opened, work, name = 'Unnamed' } = progress;

@@ -1,13 +1,13 @@
 /** What a reader did in a lesson, as its steps show it and as it is handed in. */
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
-import { type Lesson, type Prediction, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
-import { programsOf } from '../../../engine/contract/program.ts';
-import type { Choice, Scenario } from '../../../engine/contract/scenario.ts';
+import { type Lesson, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import type { Choice } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
-import { attemptOf, type ChallengeResult } from './challenge.ts';
-import { type Changes, changesOf } from './changes.ts';
-import { hashTask, hasTask, identifyLesson, questionIdOf } from './identity.ts';
+import type { ChallengeResult } from './challenge.ts';
+import type { Changes } from './changes.ts';
+import { rebuildSteps, upgradeSteps } from './former/upgrade.ts';
+import { hashTask, hasTask, questionIdOf } from './identity.ts';
 import { type Progress, SKIPPED } from './progress.ts';
 
 export interface Answer {
@@ -22,7 +22,7 @@ export const chosenText = ({ answer = SKIPPED, options }: Answer): string | unde
 
 /** Its answer is the first one to the step's prediction. */
 export interface StepWork extends Answer {
-  /** The step's id. Releases up to 0.14 went by its position. */
+  /** The step's id. */
   id?: string;
   /** The id of the step's prediction. */
   question?: string;
@@ -33,7 +33,7 @@ export interface StepWork extends Answer {
   /** The reader's own presses of Check. */
   attempts?: readonly CheckedAttempt[];
   isSolved?: boolean;
-  /** Releases up to 0.14 recorded the hash of all the lesson's scenarios in place of `task`. */
+  /** In place of `task`, the hash of all the lesson's scenarios. Only `former/upgrade.ts` reads it. */
   runs?: string;
   /** The changes with which the challenge was first solved. */
   solution?: Changes;
@@ -68,27 +68,6 @@ export type WorkEvent =
   | { kind: 'sawHint' }
   | { kind: 'sawSolution' };
 
-/** An exercise's program with the values of its sliders. */
-export function programOf(scenario: Scenario): Choice | undefined {
-  const program = programsOf(scenario).at(0);
-  return program && scenario[program.family];
-}
-
-/** Rebuilds the work from progress that was stored without any, and so has only the latest answer and solution. */
-function migrateStep(step: Step, index: number, progress: Progress): StepWork {
-  const { playground, challenge, exercise } = step;
-  const id = stepIdOf(step, index);
-  const run = progress.solutions?.[id];
-  return {
-    id,
-    answer: progress.answers[id],
-    attempts: progress.attempts?.[id],
-    isSolved: progress.solved[id],
-    solution: challenge && playground && run && changesOf(step, playground, attemptOf(playground, run)),
-    program: exercise && run && programOf(run.scenario),
-  };
-}
-
 export const isWork = (json: unknown): json is Work =>
   isObject(json) && Array.isArray(json.steps) && Number.isInteger(json.restarts);
 
@@ -116,17 +95,12 @@ export function listAnswers({ question, answer, options, otherAnswers }: StepWor
   return answers;
 }
 
-/** Work that names no question or task was done on the step's own. `runs` is the hash of the lesson's scenarios. */
-function fitStep(step: Step, work: StepWork, runs: string): StepWork {
+/** Work that may be from another version of a step, with the answer to its present question in front. */
+function fitStep(step: Step, work: StepWork): StepWork {
   const question = step.prediction && questionIdOf(step.prediction);
-  const answers = listAnswers({
-    options: step.prediction?.options,
-    ...work,
-    question: work.question ?? question,
-  });
+  const answers = listAnswers(work);
   const { answer, options } = answers.get(question ?? '') ?? {};
   answers.delete(question ?? '');
-  const wasSolvedOnOther = work.isSolved && (work.task !== undefined || (work.runs ?? runs) !== runs);
   return {
     ...work,
     question,
@@ -134,41 +108,27 @@ function fitStep(step: Step, work: StepWork, runs: string): StepWork {
     options,
     otherAnswers: answers.size > 0 ? Object.fromEntries(answers) : undefined,
     attempts: step.challenge && readAttempts(work.attempts, step.challenge),
-    ...(!wasSolvedOnOther && { task: hasTask(step) ? hashTask(step) : undefined, runs: undefined }),
+    ...(!work.isSolved && { task: hasTask(step) ? hashTask(step) : undefined }),
   };
 }
 
 /** Puts work that may be from another version of the lesson in the order of its steps. Nothing is dropped. */
-export function fitSteps(lesson: Lesson, steps: readonly StepWork[], runs: string): StepWork[] {
-  const byId = new Map(steps.map((work, index) => [stepIdOf({ ...work }, index), work]));
+function fitSteps(lesson: Lesson, steps: readonly StepWork[]): StepWork[] {
+  const byId = new Map(steps.map((work) => [work.id, work]));
   const own = lesson.steps.map((step, index) => {
     const id = stepIdOf(step, index);
     const work = byId.get(id);
     byId.delete(id);
-    return fitStep(step, { id, ...work }, runs);
+    return fitStep(step, { id, ...work });
   });
-  return [...own, ...[...byId].map(([id, work]) => ({ id, ...work }))];
+  return [...own, ...byId.values()];
 }
 
 export function workOf(lesson: Lesson, progress: Progress): Work {
   const stored = isWork(progress.work) ? progress.work : undefined;
-  const earlier = stored?.steps ?? lesson.steps.map((step, index) => migrateStep(step, index, progress));
-  const steps = fitSteps(lesson, earlier, identifyLesson(lesson).runs);
+  const steps = fitSteps(lesson, upgradeSteps(lesson, stored?.steps ?? rebuildSteps(lesson, progress)));
   const models = hasSolution(steps) ? (stored?.models ?? UNRECORDED_REVISION) : undefined;
   return { steps, restarts: stored?.restarts ?? 0, models, start: stored?.start };
-}
-
-/**
- * An answer's position among the present options. It follows its option's text, or keeps its place if the options
- * were only reworded. Undefined if its option is gone.
- */
-export function findAnswer({ answer, options: before }: Answer, { options }: Prediction): number | undefined {
-  if (answer === undefined || answer === SKIPPED || !before) return answer;
-  const haveMoved =
-    before.length !== options.length ||
-    options.some((option, at) => option !== before[at] && before.includes(option));
-  if (!haveMoved) return answer;
-  return options.includes(before[answer]) ? options.indexOf(before[answer]) : undefined;
 }
 
 /** The first solution stays, unless the reader solves another version of the task. */

@@ -1,11 +1,11 @@
 /** Pairs what a student did in each step with the question and the task as that student had them. */
 import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { type Lesson, type Step, stepIdOf } from '../../../../teaching/lessons/lesson.ts';
-import { hashTask, hasTask, type LessonIdentity, lessonIdOf, questionIdOf } from '../../store/identity.ts';
+import { upgradeResult } from '../../store/former/upgrade.ts';
+import { hashTask, hasTask, questionIdOf, type Version } from '../../store/identity.ts';
+import { findAnswer } from '../../store/options.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
-import { findAnswer, fitSteps, listAnswers, type StepWork } from '../../store/work.ts';
-
-export type Version = LessonIdentity & { lesson: Lesson };
+import { listAnswers, type StepWork } from '../../store/work.ts';
 
 /** A part is absent if the student's version of the lesson lacked it, or is not known. It then counts for nothing. */
 export interface Mark {
@@ -56,22 +56,11 @@ export function createMarker(
   }
 
   /** Loading a lesson may migrate its scenarios, so a file from another model revision need not match them. */
-  function findSolvedStep(
-    { lesson: stated, models }: StudentResult,
-    { id, task, runs }: StepWork,
-  ): Step | undefined {
-    const isMigrated = models !== MODEL_REVISION;
-    if (task !== undefined) {
-      const alike = known.filter((one) => one.task !== undefined && rulesOf(one.task) === rulesOf(task));
-      const migrated = isMigrated ? alike.find((one) => one.id === id) : undefined;
-      return (alike.find((one) => one.task === task) ?? migrated)?.step;
-    }
-    // Up to release 0.14, only the hashes of the whole lesson were recorded.
-    const alike = versions.filter(({ tasks }) => tasks === stated.tasks);
-    const version =
-      [...alike, ...versions].find((one) => one.runs === runs) ??
-      alike.find((one) => isMigrated || one.runs === stated.runs);
-    return version?.lesson.steps.find((step, index) => stepIdOf(step, index) === id);
+  function findSolvedStep({ models }: StudentResult, { id, task }: StepWork): Step | undefined {
+    if (task === undefined) return undefined;
+    const alike = known.filter((one) => one.task !== undefined && rulesOf(one.task) === rulesOf(task));
+    const migrated = models === MODEL_REVISION ? undefined : alike.find((one) => one.id === id);
+    return (alike.find((one) => one.task === task) ?? migrated)?.step;
   }
 
   function markTask(present: Step, work: StepWork, result: StudentResult): Mark['task'] {
@@ -81,19 +70,8 @@ export function createMarker(
     return step && { step, solutionKey: JSON.stringify([result.models, task, work.solution, work.program]) };
   }
 
-  /** A file from before release 0.15 names no steps. It gets their ids from the version that it answers. */
-  function listSteps({ lesson: stated, steps }: StudentResult): readonly StepWork[] {
-    if (steps.some(({ id }) => id !== undefined)) return steps;
-    const alike = versions.filter(
-      (one) => lessonIdOf(one) === lessonIdOf(stated) && one.tasks === stated.tasks,
-    );
-    const version = alike.find(({ runs }) => runs === stated.runs) ?? alike.at(0);
-    const withRuns = steps.map((step) => (step.isSolved ? { runs: stated.runs, ...step } : step));
-    return version ? fitSteps(version.lesson, withRuns, version.runs) : [];
-  }
-
   return (result) => {
-    const steps = listSteps(result);
+    const steps = upgradeResult(result, versions);
     return known.slice(0, lesson.steps.length).map((present) => {
       const work = steps.find(({ id }) => id === present.id) ?? {};
       return {

@@ -1,9 +1,15 @@
 /** Decides which lesson a set of result files answers, and which of them count. */
 import { greatest, group, sort } from 'd3';
 import type { Lesson } from '../../../../teaching/lessons/lesson.ts';
-import { hasTask, identifyLesson, type LessonIdentity, lessonIdOf } from '../../store/identity.ts';
+import {
+  hasTask,
+  identifyLesson,
+  type LessonIdentity,
+  lessonIdOf,
+  type Version,
+} from '../../store/identity.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
-import { createMarker, type Mark, type Version } from './marks.ts';
+import { createMarker, type Mark } from './marks.ts';
 import type { Problem, ResultFile } from './readFiles.ts';
 
 export interface Student extends ResultFile {

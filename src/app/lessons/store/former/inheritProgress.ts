@@ -1,15 +1,15 @@
 import { greatest, sort } from 'd3';
-import { type Lesson, toStudentCopy } from '../../../teaching/lessons/lesson.ts';
-import { packLesson, unpackLesson } from '../../../teaching/lessons/links.ts';
-import { formerProgressKey } from './progress.ts';
+import { type Lesson, toStudentCopy } from '../../../../teaching/lessons/lesson.ts';
+import { packLesson, unpackLesson } from '../../../../teaching/lessons/links.ts';
 import {
   currentLearner,
   type OpenedLesson,
   progressWork,
   switchLearner,
   updateProgress,
-} from './storedProgress.ts';
-import { countWork, workOf } from './work.ts';
+} from '../storedProgress.ts';
+import { countWork, workOf } from '../work.ts';
+import { formerProgressKey } from './upgrade.ts';
 
 /** The link that release 0.14 made of a draft, which has gained ids since. */
 function withoutIds(id: string): string {
