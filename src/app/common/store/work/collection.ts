@@ -5,9 +5,12 @@ import { downloadFile, fileNameOf } from '../../download.ts';
 import { showError } from '../errors.ts';
 import { dismissNotice, showNotice } from '../notices.ts';
 import {
+  awaitsBody,
   eraseItem,
   findItem,
   hasUnstoredWork,
+  isPartOfProgram,
+  isStoredApart,
   itemStore,
   newWorkId,
   readBody,
@@ -20,14 +23,20 @@ import {
 
 const UNSAVED_NOTICE = 'unsaved-work';
 
+export interface WorkFile {
+  /** It starts with its dot. */
+  extension: string;
+  text: string;
+}
+
 interface WorkRules<T> {
   /** A body that fails this is listed as damaged. */
   isValid(body: JsonObject): boolean;
   summarize(body: T, id: string): WorkSummary;
   /** The fragment that opens an item, if it can be opened. */
   linkOf(id: string, body: T | undefined): string | undefined;
-  /** The file that Download saves. `extension` starts with its dot. */
-  toFile(body: T, id: string): { extension: string; text: string };
+  /** The file that Download saves. Without one, the item is saved in the way of Download all. */
+  toFile(body: T, id: string): WorkFile | undefined | Promise<WorkFile | undefined>;
 }
 
 /** A row of Your work. */
@@ -42,11 +51,15 @@ export interface WorkCollection<T> {
   /** The bodies by id, without the deleted and the damaged ones. It follows other tabs. */
   store: StoreApi<ReadonlyMap<string, T>>;
   /** Creates or changes an item. A deleted or damaged one with this id is kept, under another id. */
-  save(id: string, body: T, summary?: WorkSummary): void;
+  save(id: string, body: T, summary?: WorkSummary & Pick<WorkItem, 'name'>): void;
   /** Moves an item to the deleted ones, and offers Undo. */
   remove(id: string): void;
   /** Every item of this kind, newest first. Equal titles are numbered. */
   list(items?: ReadonlyMap<string, WorkItem>): WorkRow[];
+  /** Whether the item exists, deleted or not, and is undamaged. */
+  isIntact(id: string): boolean;
+  /** Makes an item for a body that has lost its own, if the body is of this kind. Returns whether it is. */
+  adopt(bodyKey: string, body: unknown): boolean;
 }
 
 const collections: Pick<WorkCollection<unknown>, 'list'>[] = [];
@@ -65,7 +78,8 @@ function retryUnsaved(): void {
 
 /** Erases deleted items for good, and uses their space for whatever could not be saved. */
 export function emptyDeleted(items: readonly WorkItem[]): void {
-  for (const item of items) eraseItem(item).catch(showError);
+  const parts = items.flatMap(({ kind, id }) => (kind === 'program' && findItem('scenario', id)) || []);
+  for (const item of [...parts, ...items]) eraseItem(item).catch(showError);
   retryUnsaved();
 }
 
@@ -97,16 +111,15 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
 
   function describe(item: WorkItem): WorkRow {
     const body = isBody(item.body) ? item.body : undefined;
-    const isStoredApart = kind === 'scenario' && item.body === undefined && item.bodyKey !== undefined;
-    const isDamaged = body === undefined && !isStoredApart;
+    const isDamaged = body === undefined && !isStoredApart(item);
     // A record of an earlier release has no title of its own.
     const { title, detail, tag } = item.title || !body ? item : rules.summarize(body, item.id);
-    const link = isDamaged ? undefined : rules.linkOf(item.id, body);
+    const link = isDamaged || awaitsBody(item) ? undefined : rules.linkOf(item.id, body);
     const row: WorkRow = {
       item,
       title: item.name || title || 'Untitled',
       detail,
-      tag,
+      tag: item.name && tag === 'minor' ? item.namedTag : tag,
       link,
       isDamaged,
       download: () => download(row),
@@ -115,7 +128,7 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
   }
 
   function list(items = itemStore.getState()): WorkRow[] {
-    const own = [...items.values()].filter((item) => item.kind === kind);
+    const own = [...items.values()].filter((item) => item.kind === kind && !isPartOfProgram(item));
     const rows = own.sort((a, b) => (a.createdAt ?? 0) - (b.createdAt ?? 0)).map(describe);
     const counts = new Map<string, number>();
     for (const row of rows) {
@@ -127,17 +140,33 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     return rows.sort((a, b) => b.item.updatedAt - a.item.updatedAt);
   }
 
-  function save(id: string, body: T, { title, detail, tag } = rules.summarize(body, id)): void {
+  function save(id: string, body: T, summary = rules.summarize(body, id)): void {
     let earlier = findItem(kind, id);
-    if (earlier && (earlier.deletedAt || describe(earlier).isDamaged)) {
+    if (earlier && (earlier.deletedAt || awaitsBody(earlier) || describe(earlier).isDamaged)) {
       void writeItem({ ...earlier, id: newWorkId() });
       earlier = undefined;
     }
     const updatedAt = Date.now();
     const item = earlier ?? { kind, id, createdAt: updatedAt, revision: 0 };
     const revision = Math.max(item.revision + 1, updatedAt);
-    void writeItem({ ...item, title, detail, tag, body, updatedAt, revision });
-    if (tag !== 'minor') askToPersist();
+    void writeItem({
+      ...item,
+      detail: undefined,
+      tag: undefined,
+      namedTag: undefined,
+      ...summary,
+      body,
+      updatedAt,
+      revision,
+    });
+    if (summary.tag !== 'minor') askToPersist();
+  }
+
+  function adopt(bodyKey: string, body: unknown): boolean {
+    if (!isBody(body)) return false;
+    const id = newWorkId();
+    void writeItem({ kind, id, ...rules.summarize(body, id), body, bodyKey, revision: 1, updatedAt: 0 });
+    return true;
   }
 
   function remove(id: string): void {
@@ -156,13 +185,18 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     const body = item.unreadable ?? (await readBody(item));
     if (body === undefined) throw new Error(`This browser no longer has the content of “${title}”.`);
     const { extension, text } = isBody(body)
-      ? rules.toFile(body, item.id)
+      ? ((await rules.toFile(body, item.id)) ?? (await (await import('./archive.ts')).packItems([item])))
       : { extension: '.damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
     downloadFile(fileNameOf(title) + extension, 'application/octet-stream', text);
   }
 
+  function isIntact(id: string): boolean {
+    const item = findItem(kind, id);
+    return item !== undefined && !describe(item).isDamaged;
+  }
+
   collections.push({ list });
-  return { store, save, remove, list };
+  return { store, save, remove, list, isIntact, adopt };
 }
 
 function downloadUnsaved(): void {
@@ -181,12 +215,13 @@ unsavedStore.subscribe((unsaved, previous) => {
   });
 });
 
-/** Makes the browser ask before a reload, an update or closing the tab, whenever that would discard something. */
+/** Makes the browser ask before a reload, an update or closing the tab, whenever that would discard something. iOS never asks. */
 export const askBeforeUnload = (wouldDiscard: () => boolean): void =>
   window.addEventListener('beforeunload', (event) => {
     if (wouldDiscard()) event.preventDefault();
   });
 
+window.addEventListener('pagehide', retryUnsaved);
 askBeforeUnload(() => {
   // The storage may have room again.
   retryUnsaved();

@@ -1,17 +1,19 @@
 /**
  * Where everything that the user makes is stored: one localStorage key per item, kept in step across tabs.
  * localStorage writes synchronously, so the last keystroke before a reload is kept. It holds only about 5 MB, so a large
- * body then moves to IndexedDB.
+ * body then moves to IndexedDB, which also has a backup of every item.
  */
-import { del, get, set } from 'idb-keyval';
 import { createStore } from 'zustand/vanilla';
 import { isObject } from '../../../../engine/contract/values.ts';
+import { showError } from '../errors.ts';
+import { type Backup, eraseBackup, readOwnBackups, readValues, writeBackup } from './database.ts';
 
-const PREFIX = 'murmuration.work.';
+/** Of an item's key in localStorage, and of a body's in IndexedDB. */
+export const PREFIX = 'murmuration.work.';
 const FORMAT = 1;
 const MAX_INLINE_LENGTH = 8000;
 
-const kinds = ['scenario', 'program', 'lesson', 'progress'] as const;
+export const kinds = ['scenario', 'program', 'lesson', 'progress'] as const;
 export type WorkKind = (typeof kinds)[number];
 
 /** What Your work shows of an item without reading its body. */
@@ -21,12 +23,14 @@ export interface WorkSummary {
   detail?: string;
   /** `minor` work, such as an example with moved sliders, is folded away in the list. `system` marks Your system. */
   tag?: 'minor' | 'system';
+  /** The tag that minor work has once the user names it. */
+  namedTag?: 'system';
 }
 
 export interface WorkItem extends WorkSummary {
   kind: WorkKind;
   id: string;
-  /** The user's name for it, which is shown in place of the title. */
+  /** The title that the user gave it in the list. A scenario takes it over when it is opened. Empty: the automatic one. */
   name?: string;
   /** Milliseconds since 1970, or 0 if unknown. */
   updatedAt: number;
@@ -34,7 +38,9 @@ export interface WorkItem extends WorkSummary {
   deletedAt?: number;
   /** Grows with each edit. It follows the clock, so that the edits of two tabs get different numbers. */
   revision: number;
-  /** Absent while it is only in IndexedDB. */
+  /** Grows with every write, also one that is no edit, such as a deletion. */
+  writtenAt?: number;
+  /** Absent while it is only in IndexedDB, and null if it is missing there. */
   body?: unknown;
   /** The body's key in IndexedDB, once it has been large. */
   bodyKey?: string;
@@ -47,10 +53,16 @@ export const newWorkId = (): string =>
     '',
   );
 
+/** An exercise's program has this before the id that its lesson gives it. Start from does not list such programs. */
+export const EXERCISE_PREFIX = 'exercise-';
+
 export const keyOf = ({ kind, id }: Pick<WorkItem, 'kind' | 'id'>): string => `${PREFIX}${kind}.${id}`;
 
 /** Progress in which nothing was answered or tried only marks the reader's place, and is no work. */
 export const isBookmark = ({ kind, tag }: WorkItem): boolean => kind === 'progress' && tag === 'minor';
+
+export const isNewer = (item: WorkItem, other: WorkItem): boolean =>
+  (item.revision - other.revision || (item.writtenAt ?? 0) - (other.writtenAt ?? 0)) > 0;
 
 /** Every item by its key, also the deleted and the damaged ones. */
 export const itemStore = createStore<ReadonlyMap<string, WorkItem>>(() => new Map());
@@ -58,10 +70,18 @@ export const itemStore = createStore<ReadonlyMap<string, WorkItem>>(() => new Ma
 export const findItem = (kind: WorkKind, id: string): WorkItem | undefined =>
   itemStore.getState().get(keyOf({ kind, id }));
 
-function setItem(key: string, item: WorkItem | undefined): void {
+/** A program's scenario has the program's id. It is part of that item, and has no row of its own. */
+export const isPartOfProgram = ({ kind, id }: WorkItem): boolean =>
+  kind === 'scenario' && findItem('program', id) !== undefined;
+
+function setItems(changed: readonly WorkItem[]): void {
+  const entries = changed.map((item) => [keyOf(item), item] as const);
+  if (changed.length > 0) itemStore.setState(new Map([...itemStore.getState(), ...entries]), true);
+}
+
+function forgetItem(key: string): void {
   const items = new Map(itemStore.getState());
-  if (item) items.set(key, item);
-  else items.delete(key);
+  items.delete(key);
   itemStore.setState(items, true);
 }
 
@@ -83,31 +103,38 @@ export function listStoredKeys(): string[] {
   }
 }
 
-function readItem(key: string): WorkItem | undefined {
+function parseItem(key: string, text: string | null): WorkItem | undefined {
   const kind = kinds.find((one) => key.startsWith(keyOf({ kind: one, id: '' })));
-  const text = kind && localStorage.getItem(key);
-  if (!kind || typeof text !== 'string') return undefined;
+  if (!kind || text === null) return undefined;
   const id = key.slice(keyOf({ kind, id: '' }).length);
   const blank = { kind, id, title: '', updatedAt: 0, revision: 0 };
   const { format, ...fields } = parseObject(text) ?? {};
   return format === FORMAT ? { ...blank, ...fields, kind, id } : { ...blank, unreadable: text };
 }
 
-/** Undefined if the body is missing. */
-export const readBody = async ({ body, bodyKey }: WorkItem): Promise<unknown> =>
-  body ?? (bodyKey === undefined ? undefined : get<unknown>(bodyKey));
+const readItem = (key: string): WorkItem | undefined => parseItem(key, localStorage.getItem(key));
+
+export const isStoredApart = (item: WorkItem): item is WorkItem & { bodyKey: string } =>
+  item.body === undefined && item.bodyKey !== undefined;
+
+/** Undefined if the body is missing. Rejects if the storage cannot be read. */
+export const readBody = async (item: WorkItem): Promise<unknown> =>
+  (isStoredApart(item) ? (await readValues([item.bodyKey]))[0] : item.body) ?? undefined;
 
 /** A scenario's body can have many megabytes, and is read only when it is opened. */
-const awaitsBody = ({ kind, body, bodyKey }: WorkItem): boolean =>
-  kind !== 'scenario' && body === undefined && bodyKey !== undefined;
+export const awaitsBody = (item: WorkItem): boolean => item.kind !== 'scenario' && isStoredApart(item);
 
 async function loadBody(item: WorkItem): Promise<void> {
-  const key = keyOf(item);
-  const shown = itemStore.getState().get(key);
-  const body = await readBody(item).catch(() => undefined);
-  const latest = itemStore.getState().get(key);
+  const shown = findItem(item.kind, item.id);
+  const body = (await readBody(item)) ?? null;
+  const latest = findItem(item.kind, item.id);
   // A change that arrived in the meantime stays.
-  if (latest === shown || (latest && latest.revision < item.revision)) setItem(key, { ...item, body });
+  if (latest === shown || (latest && latest.revision < item.revision)) setItems([{ ...item, body }]);
+}
+
+/** Reads those bodies of programs, lessons and progress that are not in memory yet. Rejects if it cannot. */
+export async function loadBodies(isWanted = (_item: WorkItem) => true): Promise<void> {
+  await Promise.all([...itemStore.getState().values()].filter(awaitsBody).filter(isWanted).map(loadBody));
 }
 
 function writeText(item: WorkItem, text: string): boolean {
@@ -120,16 +147,6 @@ function writeText(item: WorkItem, text: string): boolean {
 }
 
 const encode = (item: WorkItem): string => JSON.stringify({ format: FORMAT, ...item });
-
-async function moveBodyToDatabase(item: WorkItem, bodyKey: string): Promise<boolean> {
-  try {
-    await set(bodyKey, item.body);
-  } catch {
-    return false;
-  }
-  // If the item has changed again, that change writes it.
-  return findItem(item.kind, item.id) === item && writeText(item, encode({ ...item, body: undefined }));
-}
 
 /** The items that the browser refused, by key. They last until the page closes. */
 export const unsavedStore = createStore<ReadonlyMap<string, WorkItem>>(() => new Map());
@@ -146,28 +163,55 @@ function setUnsaved(key: string, item: WorkItem | undefined): void {
   if (!item) pendingKeys.delete(key);
 }
 
-/** Shows the item at once. Resolves to whether the browser has stored it. */
-export async function writeItem(changed: WorkItem): Promise<boolean> {
-  const key = keyOf(changed);
-  const isLarge = changed.body !== undefined && encode(changed).length > MAX_INLINE_LENGTH;
-  const item = isLarge ? { ...changed, bodyKey: changed.bodyKey ?? PREFIX + newWorkId() } : changed;
-  const isInline = writeText(item, item.unreadable ?? encode(item));
+/** Writes an item that is in memory already. Resolves to whether the browser has stored it. */
+async function store(item: WorkItem): Promise<boolean> {
+  const key = keyOf(item);
+  const text = item.unreadable ?? encode(item);
+  const isInline = writeText(item, text);
   const isAtRisk = !isInline && !isBookmark(item);
   if (isAtRisk) pendingKeys.add(key);
   else setUnsaved(key, undefined);
-  setItem(key, item);
-  const isMoved = isLarge && item.bodyKey !== undefined && (await moveBodyToDatabase(item, item.bodyKey));
-  if (isAtRisk && itemStore.getState().get(key) === item) setUnsaved(key, isMoved ? undefined : item);
+  const isLatest = (): boolean => itemStore.getState().get(key) === item;
+  let isMoved = false;
+  if (item.bodyKey !== undefined && text.length > MAX_INLINE_LENGTH && item.body !== undefined) {
+    const header = encode({ ...item, body: undefined });
+    // If the item has changed again, that change writes it.
+    isMoved =
+      (await writeBackup(key, header, [item.bodyKey, item.body])) && isLatest() && writeText(item, header);
+  } else void writeBackup(key, text);
+  if (isAtRisk && isLatest()) setUnsaved(key, isMoved ? undefined : item);
   return isInline || isMoved;
 }
 
+function prepare(item: WorkItem): WorkItem {
+  const writtenAt = Math.max(Date.now(), (findItem(item.kind, item.id)?.writtenAt ?? 0) + 1);
+  const stamped = { ...item, writtenAt };
+  const needsKey = item.bodyKey === undefined && encode(stamped).length > MAX_INLINE_LENGTH;
+  return needsKey && item.body !== undefined ? { ...stamped, bodyKey: PREFIX + newWorkId() } : stamped;
+}
+
+/** Shows the items at once. Resolves to whether the browser has stored them all. */
+export async function writeItems(changed: readonly WorkItem[]): Promise<boolean> {
+  const items = changed.map(prepare);
+  setItems(items);
+  // A listener may have written a later version.
+  const latest = items.filter((item) => findItem(item.kind, item.id) === item);
+  return (await Promise.all(latest.map(store))).every(Boolean);
+}
+
+export const writeItem = (item: WorkItem): Promise<boolean> => writeItems([item]);
+
 /** Frees an item's space for good. */
 export async function eraseItem(item: WorkItem): Promise<void> {
-  setItem(keyOf(item), undefined);
-  setUnsaved(keyOf(item), undefined);
-  if (listStoredKeys().includes(keyOf(item))) localStorage.removeItem(keyOf(item));
-  if (item.bodyKey !== undefined) await del(item.bodyKey);
+  const key = keyOf(item);
+  forgetItem(key);
+  setUnsaved(key, undefined);
+  if (listStoredKeys().includes(key)) localStorage.removeItem(key);
+  await eraseBackup(key, item.bodyKey);
 }
+
+const reportUnread = (error: unknown): void =>
+  showError(error, { label: 'Reload', run: () => location.reload() });
 
 function followOtherTab(key: string): void {
   if (!key.startsWith(PREFIX)) return;
@@ -179,13 +223,31 @@ function followOtherTab(key: string): void {
     setUnsaved(key, undefined);
   }
   if (pendingKeys.has(key)) return;
-  if (item && awaitsBody(item)) void loadBody(item);
-  else setItem(key, item);
+  if (!item) forgetItem(key);
+  else if (awaitsBody(item)) loadBody(item).catch(reportUnread);
+  else setItems([item]);
+}
+
+/** Brings back what a crash has kept from localStorage. Resolves to whether that is stored again. */
+export function restoreBackups(backups: readonly Backup[]): Promise<boolean> {
+  const newer = new Map<string, WorkItem>();
+  for (const [key, text] of backups) {
+    const [backup, item] = [parseItem(key, text), newer.get(key) ?? itemStore.getState().get(key)];
+    if (!backup || backup.unreadable !== undefined || item?.unreadable !== undefined) continue;
+    if (!item || isNewer(backup, item)) newer.set(key, backup);
+  }
+  return writeItems([...newer.values()]);
 }
 
 const stored = listStoredKeys().flatMap((key) => readItem(key) ?? []);
-itemStore.setState(new Map(stored.map((item) => [keyOf(item), item])), true);
+setItems(stored);
 window.addEventListener('storage', ({ key }) => followOtherTab(key ?? ''));
 
-/** Resolves once every program, lesson and progress has its body. */
-export const bodiesLoaded = Promise.all(stored.filter(awaitsBody).map(loadBody));
+/** Resolves once every item is known, and every program, lesson and progress has its body, or else the page has said so. */
+export const bodiesLoaded = readOwnBackups()
+  .then(restoreBackups)
+  .then(() => loadBodies())
+  .catch((error: unknown) => {
+    // A visitor without stored work, as in a frame that may store nothing, has nothing to miss.
+    if (stored.length > 0) reportUnread(error);
+  });
