@@ -1,14 +1,15 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { downloadProgress } from '../../worker/downloadProgress.ts';
+import { pendingFileStore } from './store/handover.ts';
+import { openingStore } from './store/openingFile.ts';
 
 /** A shorter download is over before its notice could be read. */
 const SHOW_AFTER_MS = 1000;
 
-function Bar(): ReactNode {
+/** Without a share, the bar shows only that it is busy. */
+function Bar({ label, share }: { label: string; share?: number }): ReactNode {
   const [isShown, setShown] = useState(false);
-  // Before anything has arrived, the bar has no value and shows only that it is busy.
-  const share = useStore(downloadProgress, ({ started, ended }) => (ended > 0 ? ended / started : undefined));
   useEffect(() => {
     const timer = setTimeout(() => setShown(true), SHOW_AFTER_MS);
     return () => clearTimeout(timer);
@@ -16,13 +17,22 @@ function Bar(): ReactNode {
   return (
     isShown && (
       <label className="shell-notice shell-download">
-        Downloading modules <progress value={share} />
+        {label} <progress value={share} />
       </label>
     )
   );
 }
 
-/** Shows how far the workers are with a longer download. */
+/** The name of the file that is being opened, or that waits for the Playground. */
+export function useOpeningFile(): string | undefined {
+  const pending = useStore(pendingFileStore);
+  return (useStore(openingStore).at(-1)?.file ?? pending)?.name;
+}
+
+/** Shows that a large file is being opened, or how far the workers are with a longer download. */
 export function DownloadProgress(): ReactNode {
-  return useStore(downloadProgress, ({ started }) => started > 0) && <Bar />;
+  const { started, ended } = useStore(downloadProgress);
+  const file = useOpeningFile();
+  if (file !== undefined) return <Bar label={`Opening ${file}`} />;
+  return started > 0 && <Bar label="Downloading modules" share={ended > 0 ? ended / started : undefined} />;
 }

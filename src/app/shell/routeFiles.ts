@@ -1,5 +1,7 @@
 /** Decides which section opens what is dropped or pasted on the page. */
 import { isProgramFile } from '../../programs/file.ts';
+import { showError } from '../common/store/errors.ts';
+import { trackOpening } from '../common/store/openingFile.ts';
 import { offerToSections, openInPlayground, openOwnFiles } from '../common/store/handover.ts';
 import { sectionOf } from '../common/store/route.ts';
 
@@ -7,13 +9,22 @@ import { sectionOf } from '../common/store/route.ts';
 const MERMAID_KEYWORD = /graph|flowchart|stateDiagram/;
 
 /** After the app's own files, each section may claim them. A program, and what nobody claims, opens in the Playground. */
-export async function routeFiles(files: File[]): Promise<void> {
+async function route(files: File[]): Promise<void> {
   const isProgram = files.length === 1 && isProgramFile(files[0].name);
   // The Traces page has its own drop listener.
   if (sectionOf(location.hash) === 'traces' && !isProgram) return;
   if (!isProgram && ((await openOwnFiles(files)) || (await offerToSections(files)))) return;
   if (files.length !== 1) throw new RangeError(`${files.length} files were dropped; expected one at a time.`);
   openInPlayground(files[0]);
+}
+
+export function routeFiles(files: File[]): Promise<void> {
+  if (files.length === 0) return route(files);
+  return trackOpening(
+    files[0],
+    () => route(files),
+    () => void routeFiles(files).catch(showError),
+  );
 }
 
 export async function routePasted(text: string, files: File[]): Promise<void> {

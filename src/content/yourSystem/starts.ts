@@ -39,6 +39,7 @@ export function toEnvironment(process: Process): Scenario['environment'] {
 
 const MINUTE = 60;
 
+/** The last one is the blank system. */
 export const starts: readonly (System & { label: string })[] = [
   {
     label: 'Coding agents',

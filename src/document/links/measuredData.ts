@@ -75,11 +75,12 @@ function hasNarrowRange(data: MeasuredData): boolean {
   return Math.max(...sizes) <= 10 * Math.min(...sizes);
 }
 
-/** The URL fragment that opens measurements in the Scaling view. */
-export const measuredDataLink = (measured: MeasuredData): string =>
-  encodeLink({
-    scenario: { ...scenario, title: measured.name },
-    commands: [],
-    pinned: [],
-    view: { main: 'scaling', measured, ...(hasNarrowRange(measured) && { scaling: { axes: 'linear' } }) },
-  });
+/** A document that shows measurements in the Scaling view. */
+export const measuredDocument = (measured: MeasuredData): PlaygroundDocument => ({
+  scenario: { ...scenario, title: measured.name },
+  commands: [],
+  pinned: [],
+  view: { main: 'scaling', measured, ...(hasNarrowRange(measured) && { scaling: { axes: 'linear' } }) },
+});
+
+export const measuredDataLink = (measured: MeasuredData): string => encodeLink(measuredDocument(measured));

@@ -6,6 +6,7 @@ const NOUNS = {
   'murmuration-playground': 'a saved scenario',
   'murmuration-lesson': 'a lesson',
   'murmuration-result': 'a student’s result',
+  'murmuration-work': 'the items of Your work',
 };
 export type OwnFormat = keyof typeof NOUNS;
 

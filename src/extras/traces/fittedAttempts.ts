@@ -3,7 +3,7 @@ import { isRangeOnly, representativeCurve } from '../../analysis/attempts/descri
 import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import { teamNetwork } from '../../content/examples/teamSettings.ts';
-import type { MeasuredData } from '../../content/schema/document.ts';
+import type { MeasuredData, PlaygroundDocument } from '../../content/schema/document.ts';
 import { encodeLink } from '../../document/links/link.ts';
 
 const CENTS_PER_DOLLAR = 100;
@@ -39,11 +39,11 @@ function recordedCurve(report: ModelReport, kind: 'vote' | 'pass'): MeasuredData
 }
 
 /** The simulated attempts are combined by a vote or, if the evaluation has no answers to vote on, by a perfect checker. */
-export function fittedModelLink(report: ModelReport): string {
+export function fittedDocument(report: ModelReport): PlaygroundDocument {
   const { parameters, cost } = report;
   const { accuracy, correlation, sameError, noAnswer } = parameters;
   const kind = sameError === null ? 'pass' : 'vote';
-  return encodeLink({
+  return {
     scenario: {
       ...plainScenario,
       title: 'Attempts fitted to your evaluation',
@@ -68,5 +68,7 @@ export function fittedModelLink(report: ModelReport): string {
       controls: ['agents', 'architecture.strategy', 'environment.accuracy', 'environment.correlation'],
       measured: recordedCurve(report, kind),
     },
-  });
+  };
 }
+
+export const fittedModelLink = (report: ModelReport): string => encodeLink(fittedDocument(report));

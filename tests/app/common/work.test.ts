@@ -1,13 +1,20 @@
 import { setMaxListeners } from 'node:events';
-import { beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { saveInOtherTab, settle, stubBrowser, withFullStorage, writeInOtherTab } from '../fakeBrowser.ts';
 
-const database = vi.hoisted(() => new Map<string, unknown>());
-vi.mock('idb-keyval', () => ({
-  get: (key: string) => Promise.resolve(database.get(key)),
-  set: (key: string, value: unknown) => Promise.resolve(void database.set(key, value)),
-  del: (key: string) => Promise.resolve(void database.delete(key)),
-}));
+const database = vi.hoisted(() => Object.assign(new Map<string, unknown>(), { failures: 0 }));
+vi.mock('idb-keyval', () => {
+  const read = <T>(value: T) =>
+    database.failures-- > 0 ? Promise.reject(new Error('Connection lost.')) : Promise.resolve(value);
+  return {
+    keys: () => read([...database.keys()]),
+    getMany: (keys: string[]) => read(keys.map((key) => database.get(key))),
+    setMany: (entries: [string, unknown][]) =>
+      Promise.resolve(entries.forEach(([key, value]) => database.set(key, value))),
+    delMany: (keys: string[]) => Promise.resolve(keys.forEach((key) => database.delete(key))),
+    del: (key: string) => Promise.resolve(void database.delete(key)),
+  };
+});
 const downloadFile = vi.hoisted(() => vi.fn());
 vi.mock('../../../src/app/common/download.ts', async (original) => ({ ...(await original()), downloadFile }));
 
@@ -22,7 +29,7 @@ async function load() {
   const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
   const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
   const { programWork } = await import('../../../src/app/playground/code/store/drafts.ts');
-  await Promise.all([items.bodiesLoaded, adoptFormerRecords()]);
+  await items.bodiesLoaded.then(adoptFormerRecords);
   return {
     ...items,
     work: programWork,
@@ -36,9 +43,14 @@ const draft = (source: string) => ({ family: 'protocol', source, base: '', saved
 const large = 'x'.repeat(20_000);
 const KEY = 'murmuration.work.program.a';
 
-beforeEach(() => {
+function clearLocalStorage(): void {
   for (const key of Object.keys(localStorage)) localStorage.removeItem(key);
+}
+
+beforeEach(() => {
+  clearLocalStorage();
   database.clear();
+  database.failures = 0;
   downloadFile.mockClear();
 });
 
@@ -50,7 +62,7 @@ it('stores a large body at once, and then moves it to the database', async () =>
   const { sourceOf, rows, eraseItem } = await load();
   expect(sourceOf('a')).toBe(large);
   await eraseItem(rows()[0].item);
-  expect([Object.keys(localStorage), database.size]).toEqual([[], 0]);
+  expect([localStorage.getItem(KEY), database.size]).toEqual([null, 0]);
 });
 
 it('keeps the last of several quick changes, whatever their sizes', async () => {
@@ -123,7 +135,7 @@ it('stores what was refused when the page closes, if there is room again', async
 it('keeps both versions if another tab saves an item that was refused here', async () => {
   const { work, hasUnstoredWork } = await load();
   withFullStorage(() => work.save('a', draft('mine')));
-  saveInOtherTab('program', 'a', draft('theirs'));
+  writeInOtherTab(KEY, { format: 1, revision: Date.now() + 1, body: draft('theirs') });
   const sources = [...(await load()).work.store.getState().values()].map(({ source }) => source);
   expect([hasUnstoredWork(), sources.toSorted()]).toEqual([false, ['mine', 'theirs']]);
 });
@@ -161,4 +173,122 @@ it('adopts a former record once, and keeps both if an earlier release writes it 
   expect(localStorage.getItem(former)).toBeNull();
   expect(await sourcesAfter('old')).toEqual(['old']);
   expect(await sourcesAfter('written again')).toEqual(['old', 'written again']);
+});
+
+describe('after a crash', () => {
+  it.each(['small', large])('the backup wins over an older or missing item', async (source) => {
+    const { work } = await load();
+    work.save('a', draft('first'));
+    const onDisk = localStorage.getItem(KEY) ?? '';
+    work.save('a', draft(source));
+    await settle();
+    localStorage.setItem(KEY, onDisk);
+    expect((await load()).sourceOf('a')).toBe(source);
+    localStorage.removeItem(KEY);
+    expect((await load()).sourceOf('a')).toBe(source);
+  });
+
+  it('a deletion stays, and so does what a tab of release 0.15 has written', async () => {
+    const { work } = await load();
+    work.save('a', draft('first'));
+    const onDisk = localStorage.getItem(KEY) ?? '';
+    work.remove('a');
+    localStorage.setItem(KEY, onDisk);
+    expect((await load()).rows()[0].item.deletedAt).toBeDefined();
+    // That release changes neither `revision` nor `writtenAt` when it restores an item.
+    localStorage.setItem(
+      KEY,
+      JSON.stringify({ ...JSON.parse(localStorage.getItem(KEY) ?? ''), deletedAt: undefined }),
+    );
+    expect((await load()).sourceOf('a')).toBe('first');
+  });
+
+  it('the list adopts what localStorage does not know of, once', async () => {
+    (await load()).work.save('a', draft('backed up'));
+    database.set('murmuration.work.stray', draft(large));
+    clearLocalStorage();
+    const { rows, work } = await load();
+    expect(rows()).toEqual([]);
+    const { adoptStrays } = await import('../../../src/app/shell/work/store/actions.ts');
+    await adoptStrays();
+    await adoptStrays();
+    expect([...work.store.getState().values()].map(({ source }) => source)).toEqual(['backed up', large]);
+  });
+});
+
+describe('a read that fails', () => {
+  beforeEach(async () => {
+    (await load()).work.save('a', draft(large));
+    await settle();
+  });
+
+  it('is tried again', async () => {
+    database.failures = 1;
+    const { sourceOf, notices } = await load();
+    expect([sourceOf('a'), notices()]).toEqual([large, []]);
+  });
+
+  it('is reported if it goes on failing, and its item is neither damaged nor absent', async () => {
+    database.failures = Infinity;
+    const { rows, notices, loadBodies, sourceOf } = await load();
+    expect(notices()).toMatchObject([{ text: expect.stringContaining('cannot be read') }]);
+    expect(rows()).toMatchObject([{ isDamaged: false }]);
+    await expect(loadBodies()).rejects.toThrow('cannot be read');
+    database.failures = 0;
+    await loadBodies();
+    expect(sourceOf('a')).toBe(large);
+  });
+});
+
+describe('the file of Download all', () => {
+  async function loadWithArchive() {
+    const page = await load();
+    const { openArchive, packItems } = await import('../../../src/app/common/store/work/archive.ts');
+    const pack = async () => (await packItems([...page.itemStore.getState().values()])).text;
+    return { ...page, pack, open: (text: string) => openArchive(new File([text], 'your.work.json')) };
+  }
+
+  it('never overwrites a newer item, and keeps an older one under Deleted', async () => {
+    const { work, pack, open, sourceOf, rows, writeItem } = await loadWithArchive();
+    work.save('a', draft('first'));
+    const [older, { item }] = [await pack(), rows()[0]];
+    work.save('a', draft(large));
+    const newer = await pack();
+    await open(older);
+    expect([sourceOf('a'), rows().length]).toEqual([large, 1]);
+    await writeItem(item);
+    await open(newer);
+    await open(newer);
+    expect(sourceOf('a')).toBe(large);
+    expect(rows().filter((row) => row.item.deletedAt)).toMatchObject([
+      { item: { body: { source: 'first' } } },
+    ]);
+  });
+
+  it('keeps another browser’s learner apart from this one’s, with their exercises', async () => {
+    const { open, itemStore } = await loadWithArchive();
+    const fileOf = (createdAt: number) => {
+      const header = { title: '', createdAt, updatedAt: createdAt, revision: createdAt, body: {} };
+      const items = [
+        { ...header, kind: 'progress', id: 'raft' },
+        { ...header, kind: 'program', id: 'exercise-raft-1' },
+      ];
+      return JSON.stringify({ format: 'murmuration-work', version: 1, items });
+    };
+    for (const createdAt of [1, 2, 2]) await open(fileOf(createdAt));
+    expect([...itemStore.getState().values()].map(({ id }) => id)).toEqual([
+      'raft',
+      'exercise-raft-1',
+      'raft.2',
+      'exercise-raft.2-1',
+    ]);
+  });
+
+  it.each([
+    ['{"format":"murmuration-work","version":1,"items":[{"ki', 'cut short'],
+    ['{"version":2,"items":[]}', 'newer release'],
+    ['{"version":1,"items":[{"kind":"program"}]}', 'item 1 is damaged'],
+  ])('is refused if it reads %s', async (text, cause) => {
+    await expect((await loadWithArchive()).open(text)).rejects.toThrow(cause);
+  });
 });

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
+import { encodeFile } from '../../../src/document/links/savedFile.ts';
+import { starts } from '../../../src/content/yourSystem/starts.ts';
+import '../../../src/node/package/sandbox.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { settle, stubBrowser } from '../fakeBrowser.ts';
@@ -27,8 +30,17 @@ const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts')
 const { filesToAskAbout } = await import('../../../src/app/common/store/handover.ts');
 const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
 const { navigate } = await import('../../../src/app/common/store/route.ts');
-const { scenarioWork } = await import('../../../src/app/playground/files/store/scenarioWork.ts');
+const { findLatestSystem, scenarioWork } = await import(
+  '../../../src/app/playground/files/store/scenarioWork.ts'
+);
 const { emptyDeleted } = await import('../../../src/app/common/store/work/collection.ts');
+
+const { importFile } = await import('../../../src/app/playground/files/files.ts');
+const { itemStore } = await import('../../../src/app/common/store/work/items.ts');
+const { listWork } = await import('../../../src/app/shell/work/store/rows.ts');
+const { duplicateItem, renameItem } = await import('../../../src/app/shell/work/store/actions.ts');
+const { getCodeEditor } = await import('../../../src/app/playground/code/store/codeEditor.ts');
+const { reviseTable, startFrom } = await import('../../../src/extras/yourSystem/page/store/editing.ts');
 
 const gossip = { ...scenarios.gossip, agents: 10 };
 const raft = { ...scenarios.raft, environment: { id: 'records', rate: 1 } };
@@ -92,7 +104,7 @@ describe('the address', () => {
   });
 
   describe('and Your work', () => {
-    const eraseAll = () => emptyDeleted(scenarioWork.list().map(({ item }) => item));
+    const eraseAll = () => emptyDeleted([...itemStore.getState().values()]);
     beforeEach(eraseAll);
 
     it('keep one item for a maze in which learners are tried, and a module’s page leaves it alone', async () => {
@@ -132,6 +144,101 @@ describe('the address', () => {
       await expect.poll(() => controller.state.document.scenario.agents).toBe(5);
       await rest();
       expect(scenarioWork.list()).toMatchObject([{ detail: 'three.csv' }]);
+    });
+
+    const rows = () => listWork(itemStore.getState());
+    const titles = () =>
+      rows()
+        .map(({ title }) => title)
+        .toSorted();
+    const table = 'threads,throughput\n1,10\n2,19\n4,35\n8,60\n';
+    async function drop(name: string, text: string): Promise<void> {
+      await importFile(controller, new File([text], name));
+      await rest();
+    }
+    async function visitOwnNetwork() {
+      const visited = await visit();
+      await drop('my-friends.csv', 'source,target\na,b\nb,c');
+      return { ...visited, network: rows()[0].item };
+    }
+
+    it('make one item of each file’s content, named after the file', async () => {
+      const { network } = await visitOwnNetwork();
+      const saved = encodeFile(controller.state.document);
+      for (const name of ['a.csv', 'b.csv', 'a.csv']) await drop(name, table);
+      expect(titles()).toEqual(['My friends', 'a.csv', 'b.csv']);
+      expect(rows().at(-1)?.item).toEqual(network);
+      await drop('saved.json', saved);
+      expect(rows()).toHaveLength(3);
+      eraseAll();
+      await drop('saved.json', saved);
+      expect(titles()).toEqual(['My friends']);
+    });
+
+    it('add a dropped table to the user’s scenario only on request', async () => {
+      await visitOwnNetwork();
+      await drop('a.csv', table);
+      controller.state.report?.action?.run();
+      await expect.poll(titles).toEqual(['My friends']);
+      await rest();
+      expect(rows()[0].item.body).toMatchObject({
+        scenario: { agents: 3 },
+        view: { measured: { name: 'a.csv' } },
+      });
+    });
+
+    it('keep a program as one item with its scenario, and leave the open network alone', async () => {
+      const { url, network } = await visitOwnNetwork();
+      const code = getCodeEditor(controller);
+      code.follow(controller.state.document.scenario);
+      code.edit(`${code.state.source}\n// Mine`);
+      expect(await code.run()).toBe(true);
+      await rest();
+      expect(rows()).toMatchObject([{ item: { kind: 'program' } }, { item: network }]);
+      expect(controller.state.document.view.title).toBeUndefined();
+      await controller.open(document);
+      await url.read(rows()[0].link ?? '');
+      expect(controller.state.document.scenario).toMatchObject({ agents: 3, protocol: { id: 'custom' } });
+      renameItem(rows()[0].item, 'Rumours');
+      expect(controller.state.document.view.title).toBe('Rumours');
+      controller.setView({ title: 'Whispers' });
+      await rest();
+      expect(titles()).toEqual(['My friends', 'Whispers']);
+    });
+
+    it('fold an example of Your system away until it is named, and pass its title to no other system', async () => {
+      const { url } = await visit();
+      await url.read('your-system');
+      await controller.setParameter('agents', 5);
+      await rest();
+      expect(rows()).toMatchObject([{ tag: 'minor', detail: 'Coding agents; 5 agents' }]);
+      const { item } = rows()[0];
+      expect(findLatestSystem()).toBe(item.id);
+      renameItem(item, 'Essay pipeline');
+      expect(controller.state.document.view.title).toBe('Essay pipeline');
+      await startFrom(controller, starts[1]);
+      await reviseTable(controller, (steps) => steps, { agents: 3 });
+      await rest();
+      expect(rows()).toMatchObject([
+        { title: 'Your system', tag: 'minor' },
+        { title: 'Essay pipeline', tag: 'system' },
+      ]);
+      expect(findLatestSystem()).toBe(item.id);
+      await duplicateItem(rows()[1]);
+      await url.read('your-system');
+      expect(controller.state.document).toMatchObject({
+        scenario: { agents: 5 },
+        view: { title: 'Essay pipeline (copy)' },
+      });
+    });
+
+    it('let no file replace a page that was opened while it loaded', async () => {
+      await visit();
+      const opening = importFile(controller, new File(['source,target\na,b\nb,c'], 'three.csv'));
+      navigate('playground?example=raft');
+      await opening;
+      expect(controller.state.document.scenario.agents).toBe(5);
+      expect(notices()).toMatchObject([{ action: { label: 'Open it' } }]);
     });
 
     it('return to a scenario whose item has been erased', async () => {

@@ -44,8 +44,8 @@ const { currentProgress } = await import('../../../src/app/lessons/store/storedP
 const { adoptFormerRecords } = await import('../../../src/app/common/store/work/formerRecords.ts');
 const { identifyLesson } = await import('../../../src/app/lessons/store/identity.ts');
 const { encodeResultFile } = await import('../../../src/app/lessons/store/resultFile.ts');
-const { readDraft } = await import('../../../src/app/lessons/store/drafts.ts');
 const { workOf } = await import('../../../src/app/lessons/store/work.ts');
+const { listDrafts, readDraft } = await import('../../../src/app/lessons/store/drafts.ts');
 const { classStore, closeResults } = await import('../../../src/app/lessons/results/store/classResults.ts');
 
 const plain: PlaygroundDocument = { scenario: gossip, commands: [], pinned: [], view: {} };
@@ -98,6 +98,24 @@ describe('saved and dropped again', () => {
   it.each(builtInLessons)('the lesson $id is the same', async ({ lesson }) =>
     expect(asJson((await dropLesson(encodeLessonFile(lesson))).lesson)).toEqual(asJson(lesson)),
   );
+});
+
+it('a teacher’s copy of a lesson makes one draft, also without steps, and a student’s copy none', async () => {
+  const lesson = {
+    id: 'week-1',
+    revision: 1,
+    title: 'Week 1',
+    steps: [{ title: 'Look', text: 'Look.', playground: plain }],
+  };
+  const drop = (one: Lesson) => routeFiles([new File([encodeLessonFile(one)], 'saved.lesson.json')]);
+  const titles = () =>
+    listDrafts().flatMap(([, draft]) => (draft.lesson.id?.startsWith('week') ? draft.lesson.title : []));
+  await drop(toStudentCopy(lesson));
+  expect(titles()).toEqual([]);
+  for (const one of [lesson, lesson, { ...lesson, id: 'week-2', title: 'Week 2', steps: [] }])
+    await drop(one);
+  expect(titles().toSorted()).toEqual(['Week 1', 'Week 2']);
+  expect(location.hash).toMatch(/^#lessons\/edit\//);
 });
 
 it.each<[string, (text: string) => Promise<void>]>([

@@ -63,7 +63,13 @@ test('a dropped table has the page to itself until the simulation is asked for',
     playground.button('Compare'),
   ];
   await playground.open();
-  await playground.dropFile('bench.csv', 'threads,throughput\n1,100\n2,190\n4,350\n8,560\n16,700\n32,720\n');
+  await playground.show('Scaling');
+  const [chooser] = await Promise.all([
+    page.waitForEvent('filechooser'),
+    playground.click('Add measured data'),
+  ]);
+  const buffer = Buffer.from('threads,throughput\n1,100\n2,190\n4,350\n8,560\n16,700\n32,720\n');
+  await chooser.setFiles({ name: 'bench.csv', mimeType: 'text/csv', buffer });
   await expect(playground.title).toHaveText('bench.csv');
   for (const part of [...ofRuns, page.getByRole('status', { name: 'Run status' })])
     await expect(part).toHaveCount(0);

@@ -265,6 +265,7 @@ test('measurements overrule the steps, wait out another kind of work, and go wit
   await expect(headlineOf(page)).toHaveText(doubt);
 
   await playground.dropFile('runs.csv', 'agents,tasks per day\n4,130\n8,200\n');
+  await playground.click('Add it to “Your system” instead');
   await expect(fieldOf(page, 'Measured')).toHaveValue('4 agents: 130 a day; 8: 200');
   await playground.show('Scaling');
   await expect(headlineOf(page)).toContainText('about what these steps allow');

@@ -80,7 +80,7 @@ export const kinds: readonly Kind[] = [
     },
     shows: (app, version) =>
       expect(networkOf(app)).toHaveAccessibleName(new RegExp(`^Network of ${version + 1} agents`)),
-    row: /Scenario/,
+    row: /^(?!Your system|Ring).*Scenario/,
     inFile: '"agents": 2',
     isCopied: true,
   },

@@ -6,7 +6,7 @@ import { expect, PlaygroundDriver, test } from '../playground/fixture.ts';
 import { openFromList, openList } from './fixture.ts';
 import { type Kind, kinds } from './kinds.ts';
 
-const columns = ['reload', 'restart', 'full', 'tabs', 'blocked'] as const;
+const columns = ['reload', 'full', 'tabs', 'blocked'] as const;
 type Column = (typeof columns)[number];
 
 /** These run in the page. */
@@ -70,29 +70,6 @@ for (const [position, kind] of kinds.entries())
       },
     );
 
-    test(
-      'survives a restart of the browser',
-      cell('restart'),
-      async ({ playwright, launchOptions, address, problems }, info) => {
-        const launch = () =>
-          playwright.chromium.launchPersistentContext(info.outputPath('profile'), {
-            ...launchOptions,
-            serviceWorkers: 'block',
-          });
-        const before = await launch();
-        const first = await openTab(before, address, problems);
-        await begin(first, kind);
-        await first.page.goto('about:blank');
-        await before.close();
-        const after = await launch();
-        const app = await openTab(after, address, problems);
-        await app.page.goto(`${address}#examples`);
-        await openFromList(app, kind.row);
-        await kind.shows(app, 1);
-        await after.close();
-      },
-    );
-
     test('survives two tabs', cell('tabs'), async ({ playground: app, context, address, problems }) => {
       await begin(app, kind);
       const other = await openTab(context, address, problems);
@@ -133,6 +110,58 @@ for (const [position, kind] of kinds.entries())
         },
       );
   });
+
+test('every kind survives a killed browser, and Download all into a fresh profile', async ({
+  playground: fresh,
+  playwright,
+  launchOptions,
+  address,
+  problems,
+}, info) => {
+  test.setTimeout(240_000);
+  const launch = () =>
+    playwright.chromium.launchPersistentContext(info.outputPath('profile'), {
+      ...launchOptions,
+      serviceWorkers: 'block',
+    });
+
+  const killed = await launch();
+  const first = await openTab(killed, address, problems);
+  for (const kind of kinds) {
+    await first.page.goto('about:blank');
+    await begin(first, kind);
+  }
+  // Work is promised to be on disk within a second.
+  await first.page.waitForTimeout(1000);
+  const session = await killed.browser()?.newBrowserCDPSession();
+  const { processInfo = [] } = (await session?.send('SystemInfo.getProcessInfo')) ?? {};
+  const closed = killed.waitForEvent('close');
+  // The storage service has a process of its own, which would otherwise finish its writes.
+  for (const { id } of processInfo.toReversed()) process.kill(id, 'SIGKILL');
+  await closed;
+
+  const restarted = await launch();
+  const app = await openTab(restarted, address, problems);
+  await app.page.goto(`${address}#examples`);
+  await expect(await openList(app)).toHaveCount(kinds.length);
+  const [file] = await Promise.all([app.page.waitForEvent('download'), app.button('Download all').click()]);
+  await file.saveAs(info.outputPath('all.json'));
+  await restarted.close();
+
+  await fresh.page.goto(`${address}#examples`);
+  const rows = await openList(fresh);
+  const [chooser] = await Promise.all([
+    fresh.page.waitForEvent('filechooser'),
+    fresh.button('Open a file').click(),
+  ]);
+  await chooser.setFiles(info.outputPath('all.json'));
+  await expect(rows).toHaveCount(kinds.length);
+  await fresh.page.keyboard.press('Escape');
+  for (const kind of kinds) {
+    await openFromList(fresh, kind.row);
+    await kind.shows(fresh, 1);
+  }
+});
 
 test('a refused storage goes unmentioned until a reader has answered', async ({ playground: app, page }) => {
   await page.addInitScript(refusals.blocked);

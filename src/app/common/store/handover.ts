@@ -2,7 +2,8 @@
 import { createStore } from 'zustand/vanilla';
 import { findOwnFormat, MAX_SNIFFED_BYTES, type OwnFormat } from '../../../document/links/ownFormats.ts';
 import { previewText } from '../../../input/encoding.ts';
-import { lastPlaygroundHash, navigate, type SectionId, sectionOf } from './route.ts';
+import { offerToOpen, requireSamePage } from './openingFile.ts';
+import { lastPlaygroundHash, navigate, routeStore, type SectionId, sectionOf } from './route.ts';
 
 /** Opens the files if they belong to its section. Resolves to whether it did. */
 export type FileHandler = (files: readonly File[]) => Promise<boolean>;
@@ -19,9 +20,16 @@ export const pendingNoteStore = createStore<{
 } | null>(() => null);
 
 export function openInPlayground(file: File): void {
+  requireSamePage(file);
   if (sectionOf(location.hash) !== 'playground') navigate(lastPlaygroundHash.getState());
   pendingFileStore.setState(file, true);
 }
+
+routeStore.subscribe(() => {
+  const file = pendingFileStore.getState();
+  pendingFileStore.setState(null, true);
+  if (file) offerToOpen(file, () => openInPlayground(file));
+});
 
 /** The kinds of table that do not become part of a scenario. */
 export type TableKind = 'evaluation' | 'measurements';
@@ -43,12 +51,17 @@ export const readOwnFormat = async (file: File): Promise<OwnFormat | undefined> 
   findOwnFormat(previewText(new Uint8Array(await file.slice(0, MAX_SNIFFED_BYTES).arrayBuffer())));
 
 /**
- * Opens a saved scenario, a lesson or students' results, wherever they were given. Returns whether the files were such.
+ * Opens a saved scenario, a lesson, students' results or items of Your work, wherever they were given. Returns whether the files were such.
  * Call it before anything guesses what they hold. Only the first is read, so that a large folder does not wait.
  */
 export async function openOwnFiles(files: readonly File[]): Promise<boolean> {
   const format = files.length > 0 ? await readOwnFormat(files[0]) : undefined;
   if (format === undefined) return false;
+  if (format === 'murmuration-work') {
+    const { openArchive } = await import('./work/archive.ts');
+    for (const file of files) await openArchive(file);
+    return true;
+  }
   if (format !== 'murmuration-playground') return (await handlers.get('lessons')?.(files)) ?? false;
   if (files.length === 1) openInPlayground(files[0]);
   return files.length === 1;

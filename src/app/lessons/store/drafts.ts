@@ -8,6 +8,7 @@ import { isEditingLessonStore } from '../../common/store/handover.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { findItem, newWorkId } from '../../common/store/work/items.ts';
+import { callEditor } from '../../playground/store/editorClient.ts';
 import { upgradeDraft } from './former/upgrade.ts';
 import { withFrozenIds } from './identity.ts';
 
@@ -33,10 +34,15 @@ export const lessonWork = openCollection<StoredDraft>('lesson', {
   isValid: ({ title, steps }) => typeof title === 'string' && Array.isArray(steps) && steps.every(isObject),
   summarize: ({ title }) => ({ title }),
   linkOf: editorLink,
-  toFile: (stored, id) => ({
-    extension: '.lesson.json',
-    text: encodeLessonFile(readDraft(id, stored).lesson),
-  }),
+  async toFile(stored, id) {
+    const { lesson } = readDraft(id, stored);
+    const file = { extension: '.lesson.json', text: encodeLessonFile(lesson) };
+    // The file of an unfinished lesson would be refused when it is opened.
+    return callEditor((editor) => editor.loadLessonFile(new File([file.text], 'lesson.json'))).then(
+      () => file,
+      () => undefined,
+    );
+  },
 });
 
 export const emptyLesson: Lesson = { title: 'My lesson', steps: [] };
@@ -106,6 +112,20 @@ function continueLesson(id: string, original: Lesson): void {
 
 const contentOf = ({ id: _id, revision: _revision, models: _models, ...content }: Lesson): string =>
   JSON.stringify(content);
+
+/** The id of a draft that has this lesson or a later version. A new one keeps the lesson's id, and so its answers. */
+export function keepLesson(lesson: Lesson): string {
+  const original = withFrozenIds(lesson);
+  const holdsIt = ({ lesson: own, handedOut }: Draft): boolean =>
+    own.id === original.id &&
+    ((own.revision ?? 0) >= (lesson.revision ?? Infinity) ||
+      [own, ...handedOut].some((version) => contentOf(version) === contentOf(original)));
+  const known = listDrafts().find(([, draft]) => holdsIt(draft));
+  if (known) return known[0];
+  const id = newWorkId();
+  continueLesson(id, lesson);
+  return id;
+}
 
 /**
  * The id of the draft that Edit opens. `address` is what opened the lesson. A lesson with no draft here may be someone

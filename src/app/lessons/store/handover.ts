@@ -1,4 +1,5 @@
 import { readOwnFormat } from '../../common/store/handover.ts';
+import { requireSamePage } from '../../common/store/openingFile.ts';
 import { navigate, sectionOf } from '../../common/store/route.ts';
 
 /** Whether any of the files is a student's result. In the Lessons section, a zip archive counts as one. */
@@ -18,11 +19,13 @@ export async function offerToLessons(files: readonly File[]): Promise<boolean> {
   const isInLessons = sectionOf(location.hash) === 'lessons';
   if (location.hash === `#${resultsLink}` || (await includesResults(files, isInLessons))) {
     await (await import('../results/store/classResults.ts')).addResultFiles(files);
+    requireSamePage(files[0]);
     navigate(resultsLink);
     return true;
   }
   if (files.length !== 1 || (await readOwnFormat(files[0])) !== 'murmuration-lesson') return false;
-  const { packLessonFile } = await import('./openLesson.ts');
-  navigate(lessonLink(await packLessonFile(files[0])));
+  const address = await (await import('./lessonFile.ts')).takeLessonFile(files[0]);
+  requireSamePage(files[0]);
+  navigate(address);
   return true;
 }

@@ -3,6 +3,8 @@ import { encodeFile } from '../../../document/links/savedFile.ts';
 import { headingOf } from '../../../document/presentation.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { showError } from '../../common/store/errors.ts';
+import { openInPlayground } from '../../common/store/handover.ts';
+import { trackOpening } from '../../common/store/openingFile.ts';
 import { withUnrunProgram } from '../store/codeEditors.ts';
 import { chooseFile } from '../../common/chooseFile.ts';
 import { downloadFile, fileNameOf } from '../../common/download.ts';
@@ -18,8 +20,9 @@ export function saveDocument(controller: PlaygroundController): void {
 
 /** Opens a file, as the value of parameter `path` if given. */
 export async function importFile(controller: PlaygroundController, file: File, path?: string): Promise<void> {
-  const { openFile } = await import('./store/importing.ts');
-  await openFile(controller, file, path);
+  const open = async (): Promise<void> =>
+    (await import('./store/importing.ts')).openFile(controller, file, path);
+  await trackOpening(file, open, () => openInPlayground(file));
 }
 
 /** Shows the browser's file picker and imports the chosen file. */

@@ -49,6 +49,11 @@ export function EditReport(): ReactNode {
               {!isList && `${report.lines.join(' ')} `}
               {/* A list may scroll, and would hide a link below it. */}
               {report.link && <a href={`#${report.link.hash}`}>{report.link.label}</a>}
+              {report.action && (
+                <button type="button" className="link" onClick={() => report.action?.run()}>
+                  {report.action.label}
+                </button>
+              )}
               {isList && (
                 <ul>
                   {report.lines.map((line) => (

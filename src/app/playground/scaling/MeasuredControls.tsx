@@ -20,7 +20,7 @@ export function AddMeasuredData(): ReactNode {
   const open = async (file: File): Promise<void> => {
     if (await openOwnFiles([file])) return;
     const { openMeasurements } = await import('./store/measurements.ts');
-    await openMeasurements(controller, file);
+    await openMeasurements(controller, file, { adds: true });
   };
   return (
     <>

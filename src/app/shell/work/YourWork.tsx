@@ -1,14 +1,17 @@
-import { Download, Pencil, Trash2 } from 'lucide-react';
+import { Copy, Download, Pencil, Trash2 } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { formatCount } from '../../common/format.ts';
 import { announce } from '../../common/store/announce.ts';
-import { closeDialog } from '../../common/store/dialogs.ts';
+import { closeDialog, dialogStore } from '../../common/store/dialogs.ts';
+import { showError } from '../../common/store/errors.ts';
 import { navigate } from '../../common/store/route.ts';
 import { deleteItem, emptyDeleted, restoreItem, type WorkRow } from '../../common/store/work/collection.ts';
-import { itemStore, keyOf, unsavedStore, writeItem } from '../../common/store/work/items.ts';
+import { itemStore, keyOf, unsavedStore } from '../../common/store/work/items.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { adoptFormerScenarios } from '../../playground/files/store/scenarioWork.ts';
+import { chooseFile } from '../../common/chooseFile.ts';
+import { openInPlayground, openOwnFiles, readOwnFormat } from '../../common/store/handover.ts';
+import { adoptStrays, canDuplicate, downloadAll, duplicateItem, renameItem } from './store/actions.ts';
 import { describeRow, listWork, matchesQuery } from './store/rows.ts';
 import './work.css';
 
@@ -16,6 +19,8 @@ import './work.css';
 const PAGE_ROWS = 50;
 /** A shorter list needs no filter. */
 const MIN_FILTERED_ROWS = 10;
+/** As in the form that edits a title on its page. */
+const MAX_TITLE_LENGTH = 120;
 
 function Name({ row: { title, link, item } }: { row: WorkRow }): ReactNode {
   if (!link || item.deletedAt) return <strong>{title}</strong>;
@@ -44,9 +49,10 @@ function NameField({ row: { item, title }, onClose }: { row: WorkRow; onClose():
       className="input"
       aria-label="Name"
       defaultValue={title}
+      maxLength={MAX_TITLE_LENGTH}
       onFocus={({ target }) => target.select()}
       onBlur={({ target: { value } }) => {
-        if (value !== title) void writeItem({ ...item, name: value.trim() });
+        if (value !== title) renameItem(item, value.trim());
         onClose();
       }}
       onKeyDown={(event) => {
@@ -65,6 +71,7 @@ function Row({ row }: { row: WorkRow }): ReactNode {
   const [isRenaming, setRenaming] = useState(false);
   const [error, setError] = useState('');
   const isUnsaved = useStore(unsavedStore, (unsaved) => unsaved.has(keyOf(item)));
+  const showCause = (cause: unknown): void => setError(errorText(cause));
   const action = (label: string, icon: ReactNode, run: () => void): ReactNode => (
     <button
       type="button"
@@ -86,11 +93,10 @@ function Row({ row }: { row: WorkRow }): ReactNode {
         )}
       </div>
       {!item.deletedAt && !row.isDamaged && action('Rename', <Pencil />, () => setRenaming(true))}
-      {action(
-        'Download',
-        <Download />,
-        () => void row.download().catch((cause) => setError(errorText(cause))),
-      )}
+      {!item.deletedAt &&
+        canDuplicate(row) &&
+        action('Duplicate', <Copy />, () => void duplicateItem(row).catch(showCause))}
+      {action('Download', <Download />, () => void row.download().catch(showCause))}
       {item.deletedAt ? (
         <button
           type="button"
@@ -163,13 +169,49 @@ function Folded({
   );
 }
 
+/** Opens a file of Your work into the list, and any other file in its place. */
+async function openChosen(file: File): Promise<void> {
+  if ((await readOwnFormat(file)) !== 'murmuration-work') closeDialog();
+  if (!(await openOwnFiles([file]))) openInPlayground(file);
+}
+
+function Transfer({ hasItems }: { hasItems: boolean }): ReactNode {
+  const [error, setError] = useState('');
+  function attempt(act: () => Promise<void>): void {
+    setError('');
+    // Notices lie behind an open dialog.
+    act().catch((cause) => (dialogStore.getState().dialog ? setError(errorText(cause)) : showError(cause)));
+  }
+  return (
+    <div className="work-transfer">
+      {hasItems && (
+        <button type="button" className="button" onClick={() => attempt(downloadAll)}>
+          Download all
+        </button>
+      )}
+      <button
+        type="button"
+        className="button"
+        onClick={() => chooseFile((file) => attempt(() => openChosen(file)))}
+      >
+        Open a file
+      </button>
+      {error && (
+        <p className="control-error" role="alert">
+          {error}
+        </p>
+      )}
+    </div>
+  );
+}
+
 /** Everything that the user has made in this browser, newest first. */
 export function YourWork(): ReactNode {
   const all = listWork(useStore(itemStore));
   const [openedAt] = useState(Date.now);
   const [query, setQuery] = useState('');
   // A blocked database has nothing to adopt.
-  useEffect(() => void adoptFormerScenarios().catch(() => null), []);
+  useEffect(() => void adoptStrays().catch(() => null), []);
   const rows = all.filter((row) => matchesQuery(row, query));
   const listed = rows.filter(({ item }) => (item.deletedAt ?? openedAt) >= openedAt);
   const minor = listed.filter(({ tag }) => tag === 'minor');
@@ -178,8 +220,9 @@ export function YourWork(): ReactNode {
     <div className="work">
       <p className="muted">
         {all.length === 0 && 'Nothing yet. '}Your scenarios, programs, lessons and answers are saved as you
-        go, in this browser only. Download an item to keep a copy or to take it elsewhere.
+        go, in this browser only. Download them to keep a copy or to take them elsewhere.
       </p>
+      <Transfer hasItems={all.length > 0} />
       {all.length >= MIN_FILTERED_ROWS && (
         <input
           className="input"

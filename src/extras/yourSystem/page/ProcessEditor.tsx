@@ -1,4 +1,5 @@
 /** The controls of a process: a column on a wide screen, and a dock with its sheets on a phone. */
+import { FilePlus } from 'lucide-react';
 import { Fragment, type ReactNode, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
@@ -21,6 +22,7 @@ import { WhatWouldHelp } from './WhatWouldHelp.tsx';
 import { WorkField } from './WorkField.tsx';
 
 const OWN_STEPS = -1;
+const BLANK_START = starts.length - 1;
 
 /** Counts the choices of a starting point. As the key of the fields, it discards their rejected entries. */
 const startCountStore = createStore(() => 0);
@@ -39,15 +41,28 @@ function StartMenu(): ReactNode {
     startFrom(controller, starts[index]).catch(showError);
   }
   return (
-    <label className="process-line" htmlFor={id}>
-      <span>Start from</span>
-      <Select
-        id={id}
-        value={chosen}
-        options={chosen === OWN_STEPS ? [{ label: 'Your own steps', value: OWN_STEPS }, ...options] : options}
-        onChange={choose}
-      />
-    </label>
+    <div className="process-line">
+      <label htmlFor={id}>
+        <span>Start from</span>
+        <Select
+          id={id}
+          value={chosen}
+          options={
+            chosen === OWN_STEPS ? [{ label: 'Your own steps', value: OWN_STEPS }, ...options] : options
+          }
+          onChange={choose}
+        />
+      </label>
+      <button
+        type="button"
+        className="icon-button"
+        aria-label="New system"
+        title="New system"
+        onClick={() => choose(BLANK_START)}
+      >
+        <FilePlus />
+      </button>
+    </div>
   );
 }
 

@@ -15,7 +15,7 @@ import { openStep, openStepStore } from '../../../app/views/environment/store/op
 import { useController } from '../../../app/playground/context.ts';
 import { StepDetails, useStepSetter } from './StepDetails.tsx';
 import { reviseTable, shownSystem } from './store/editing.ts';
-import { type Column, hasSeveralCells, pasteRows } from './store/pastedRows.ts';
+import { type Column, hasSeveralCells, pasteRows, replacesSteps } from './store/pastedRows.ts';
 import {
   createRow,
   formatEnds,
@@ -90,7 +90,8 @@ function StepRow({ process, index, focusField }: StepRowProps): ReactNode {
     if (asksForUses) focusField(index, 'uses');
   }
   async function fillRows(text: string, column: Column): Promise<void> {
-    await reviseTable(controller, (latest) => pasteRows(latest, text, { index, column }, rangeOf));
+    const work = replacesSteps(text, { index, column }) ? { isBrought: true } : undefined;
+    await reviseTable(controller, (latest) => pasteRows(latest, text, { index, column }, rangeOf), { work });
     // As for a typed rate, the visitor must see how much of it a pass is taken to use.
     const { steps } = shownSystem(controller.state).process;
     const rated = steps.findIndex(({ rate }, at) => rate > 0 && rate !== process.steps.at(at)?.rate);

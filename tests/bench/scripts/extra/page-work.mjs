@@ -1,4 +1,7 @@
-/** The time from a click on Your work until its list is painted, with 1,000 items and the list's code in the cache. */
+/**
+ * With 1,000 items and the list's code in the cache: the time from a click on Your work until its list is painted, and
+ * from a click on Download all until the browser starts the download.
+ */
 import { describeLatencies, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const ITEMS = 1000;
@@ -33,4 +36,21 @@ await withBrowser(async (bench) => {
   }
   const sorted = latencies.slice(1).sort((a, b) => a - b);
   printRow('Page: listing 1,000 items in Your work', describeLatencies(sorted), '≤ 100 ms');
+
+  await page.getByRole('button', { name: 'Main menu' }).click();
+  await page.getByRole('button', { name: 'Your work' }).click();
+  const downloads = [];
+  while (downloads.length < OPENINGS) {
+    const start = performance.now();
+    await Promise.all([
+      page.waitForEvent('download'),
+      page.getByRole('button', { name: 'Download all' }).click(),
+    ]);
+    downloads.push(performance.now() - start);
+  }
+  printRow(
+    'Page: Download all with 1,000 items',
+    describeLatencies(downloads.sort((a, b) => a - b)),
+    '≤ 1 s',
+  );
 });

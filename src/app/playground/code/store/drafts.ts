@@ -1,7 +1,7 @@
 /** What the user has typed, saved on every keystroke and therefore before it runs. */
 import { isProgramFamily, type Program } from '../../../../engine/contract/program.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
-import { newWorkId } from '../../../common/store/work/items.ts';
+import { EXERCISE_PREFIX, newWorkId } from '../../../common/store/work/items.ts';
 
 export interface Draft extends Program {
   /** The source from which the edits started, or which was last run. */
@@ -10,11 +10,13 @@ export interface Draft extends Program {
   savedAt: number;
 }
 
-/** An exercise's draft has this before the id that its lesson gives it. Start from does not list such drafts. */
-export const EXERCISE_PREFIX = 'exercise-';
+export { EXERCISE_PREFIX };
 
 /** Finds the program's declared name, as in `name: 'Gossip'`. */
-const nameOf = (source: string): string => /\bname: ?['"]([^'"]{1,40})/.exec(source)?.[1] ?? 'Program';
+export const declaredNameOf = (source: string): string =>
+  /\bname: ?['"]([^'"]{1,40})/.exec(source)?.[1] ?? 'Program';
+
+export const draftLink = (id: string): string => `playground?draft=${encodeURIComponent(id)}`;
 
 export const programWork = openCollection<Draft>('program', {
   isValid: ({ family, source, base, savedAt }) =>
@@ -22,8 +24,8 @@ export const programWork = openCollection<Draft>('program', {
     typeof source === 'string' &&
     typeof base === 'string' &&
     Number.isFinite(savedAt),
-  summarize: ({ source }) => ({ title: nameOf(source) }),
-  linkOf: (id) => `playground?draft=${encodeURIComponent(id)}`,
+  summarize: ({ source }) => ({ title: declaredNameOf(source) }),
+  linkOf: draftLink,
   toFile: ({ source }) => ({ extension: '.js', text: source }),
 });
 

@@ -1,9 +1,11 @@
 /** Scenarios in Your work. The body is a document as its link holds it. */
-import { del, get, keys } from 'idb-keyval';
-import { FORMAT_NAME, FORMAT_VERSION } from '../../../../document/links/savedFile.ts';
+import { del } from 'idb-keyval';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { omitDefaultDisplay } from '../../../../document/links/exampleLink.ts';
+import { documentToJson, FORMAT_NAME, FORMAT_VERSION } from '../../../../document/links/savedFile.ts';
 import { isObject, type JsonObject } from '../../../../engine/contract/values.ts';
-import { withTimeout } from '../../../common/delay.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
+import { listKeys, readValues } from '../../../common/store/work/database.ts';
 import { FORMER_DOCUMENT_PREFIX } from '../../../common/store/work/formerRecords.ts';
 import { findItem, itemStore, readBody, writeItem } from '../../../common/store/work/items.ts';
 
@@ -16,30 +18,46 @@ function findTitle({ view, scenario, example }: JsonObject): string {
   return titles.find((title) => typeof title === 'string') ?? 'Scenario';
 }
 
+export const bodyOf = (document: PlaygroundDocument): JsonObject =>
+  documentToJson(omitDefaultDisplay(document));
+
+/** The title that was given in the list to a scenario, or to the program whose scenario it is. */
+export const givenTitleOf = (id: string): string | undefined =>
+  (findItem('program', id) ?? findItem('scenario', id))?.name;
+
+function withGivenTitle(body: JsonObject, id: string): JsonObject {
+  const title = givenTitleOf(id);
+  if (title === undefined) return body;
+  const { title: _former, ...view } = isObject(body.view) ? body.view : {};
+  return { ...body, view: title ? { ...view, title } : view };
+}
+
 export const scenarioWork = openCollection<JsonObject>('scenario', {
   isValid: ({ scenario }) => isObject(scenario),
   summarize: (body) => ({ title: findTitle(body) }),
   linkOf: storedLink,
-  toFile: (body) => ({
+  toFile: (body, id) => ({
     extension: '.json',
-    text: `${JSON.stringify({ format: FORMAT_NAME, version: FORMAT_VERSION, ...body }, null, 2)}\n`,
+    text: `${JSON.stringify({ format: FORMAT_NAME, version: FORMAT_VERSION, ...withGivenTitle(body, id) }, null, 2)}\n`,
   }),
 });
 
-/** The id of the system that the user changed last. */
-export const findLatestSystem = (): string | undefined =>
-  scenarioWork.list().find(({ item, tag, isDamaged }) => tag === 'system' && !item.deletedAt && !isDamaged)
+/** The id of the user's own system that they changed last, or else of the example of a system that they did. */
+export function findLatestSystem(): string | undefined {
+  const rows = scenarioWork.list().filter(({ item, isDamaged }) => !item.deletedAt && !isDamaged);
+  return (rows.find(({ tag }) => tag === 'system') ?? rows.find(({ item }) => item.namedTag === 'system'))
     ?.item.id;
+}
 
 const FORMER_INDEX = 'playground-documents';
 
 /** Releases up to 0.14 kept scenarios that were too large for a link in IndexedDB. Each gets an item that points to it. */
 export async function adoptFormerScenarios(): Promise<void> {
-  const formerKeys = (await keys()).map(String).filter((key) => key.startsWith(FORMER_DOCUMENT_PREFIX));
+  const formerKeys = await listKeys(FORMER_DOCUMENT_PREFIX);
   for (const bodyKey of formerKeys) {
     if ([...itemStore.getState().values()].some((item) => item.bodyKey === bodyKey)) continue;
     const id = bodyKey.slice(FORMER_DOCUMENT_PREFIX.length);
-    const title = findTitle((await get<JsonObject>(bodyKey)) ?? {});
+    const title = findTitle((await readValues<JsonObject>([bodyKey]))[0] ?? {});
     // The id was the time of the first write.
     await writeItem({
       kind: 'scenario',
@@ -55,10 +73,10 @@ export async function adoptFormerScenarios(): Promise<void> {
 }
 
 export async function readStoredDocument(id: string): Promise<unknown> {
-  if (!findItem('scenario', id)) await withTimeout(adoptFormerScenarios());
+  if (!findItem('scenario', id)) await adoptFormerScenarios();
   const item = findItem('scenario', id);
-  const document = item && (await withTimeout(readBody(item)));
-  if (isObject(document)) return document;
+  const document = item && (await readBody(item));
+  if (isObject(document)) return withGivenTitle(document, id);
   throw new RangeError(
     item
       ? 'The stored scenario is damaged. Your work lets you download what is left of it.'

@@ -1,7 +1,8 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { starts, toEnvironment } from '../../../../content/yourSystem/starts.ts';
+import { scenarioDifferences } from '../../../../document/differences.ts';
 import { hasOwnDesigns } from '../../../../document/identity.ts';
-import { omitDefaultDisplay, originalOf } from '../../../../document/links/exampleLink.ts';
-import { documentToJson } from '../../../../document/links/savedFile.ts';
+import { originalOf } from '../../../../document/links/exampleLink.ts';
 import {
   type Catalog,
   isSameValue,
@@ -10,12 +11,20 @@ import {
   withLiveValues,
 } from '../../../../document/parameters.ts';
 import { hasSteps, headingOf } from '../../../../document/presentation.ts';
-import { readProcess } from '../../../../engine/contract/processSteps.ts';
+import { type Process, readProcess } from '../../../../engine/contract/processSteps.ts';
 import { showNotice } from '../../../common/store/notices.ts';
-import { findItem, newWorkId, type WorkSummary, writeItem } from '../../../common/store/work/items.ts';
-import { scenarioWork } from '../../files/store/scenarioWork.ts';
+import {
+  findItem,
+  itemStore,
+  newWorkId,
+  type WorkItem,
+  type WorkSummary,
+  writeItem,
+} from '../../../common/store/work/items.ts';
+import { bodyOf, givenTitleOf, scenarioWork } from '../../files/store/scenarioWork.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
-import type { PlaygroundState } from '../../store/state.ts';
+import type { PlaygroundState, Work } from '../../store/state.ts';
+import { listModifications } from './restore.ts';
 
 const MAX_DETAIL_LENGTH = 120;
 
@@ -59,25 +68,47 @@ const linkToItem = (id: string): Strand['item'] => ({
   revision: findItem('scenario', id)?.revision ?? 0,
 });
 
-function summarize({ catalog, document }: PlaygroundState, { opened, chosen, file }: Strand): WorkSummary {
+const shorten = (parts: readonly string[], separator: string): string | undefined =>
+  parts.join(separator).slice(0, MAX_DETAIL_LENGTH) || undefined;
+
+const stepNamesOf = ({ steps }: Process): string[] => steps.map(({ name }) => name);
+
+/** `mayBeMinor` is false for what the user has brought, and for an item that has been their own. */
+function summarizeSystem(
+  { catalog, document }: PlaygroundState,
+  mayBeMinor: boolean,
+): Omit<WorkSummary, 'title'> {
+  const { scenario, view } = document;
+  const names = stepNamesOf(readProcess(scenario.environment));
+  const start = starts.find(({ process }) => isSameValue(stepNamesOf(process), names));
+  if (!start || !mayBeMinor || (view.title ?? view.about ?? view.headline ?? view.measured))
+    return { tag: 'system', detail: shorten(names, ', ') };
+  const shipped = { ...scenario, agents: start.agents, environment: toEnvironment(start.process) };
+  const changes = scenarioDifferences(catalog, scenario, shipped).map(({ text }) => text);
+  return { tag: 'minor', namedTag: 'system', detail: shorten([start.label, ...changes], '; ') };
+}
+
+function summarize(state: PlaygroundState, { opened, chosen, work }: Strand, stored?: WorkItem): WorkSummary {
+  const { catalog, document } = state;
   const { title } = headingOf(catalog, document);
-  if (hasSteps(catalog, document.scenario) && document.example === undefined) {
-    const names = readProcess(document.scenario.environment).steps.map(({ name }) => name);
-    return { title, tag: 'system', detail: names.join(', ').slice(0, MAX_DETAIL_LENGTH) };
-  }
+  const isOwn = stored !== undefined && stored.tag !== 'minor';
+  const mayBeMinor = !isOwn && !work.isBrought;
+  if (hasSteps(catalog, document.scenario) && document.example === undefined)
+    return { title, ...summarizeSystem(state, mayBeMinor) };
   const original = originalOf(document) ?? originalOf(opened);
   const isShipped = original !== undefined || hasOwnDesigns(document) || chosen !== null;
   const shippedContent = isShipped ? listOwnContent(catalog, original ?? opened) : [];
   const isMinor =
+    mayBeMinor &&
     isShipped &&
     listOwnContent(catalog, document).every((one) => shippedContent.some((other) => isSameValue(one, other)));
-  return { title, tag: isMinor ? 'minor' : undefined, detail: file ?? document.view.measured?.name };
+  if (isMinor) return { title, tag: 'minor', detail: shorten(listModifications(catalog, document), '; ') };
+  // The name of an imported file is known only until a reload.
+  return { title, detail: work.file ?? document.view.measured?.name ?? (isOwn ? stored.detail : undefined) };
 }
 
 /** The edits of one opened document, and the item that they are saved to. `opened` and `chosen` are as at its start. */
-export interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen'> {
-  /** The name of the file that it was imported from. */
-  file?: string;
+export interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen' | 'work'> {
   /** The document as it was last saved, or else as it was opened. */
   document: PlaygroundDocument;
   /** Absent until the first edit. `revision` is the item's when this tab last read or wrote it. */
@@ -86,11 +117,11 @@ export interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen'> {
   hash?: string;
 }
 
-const startStrand = ({ document, opened, chosen, report }: PlaygroundState): Strand => ({
+const startStrand = ({ document, opened, chosen, work }: PlaygroundState): Strand => ({
   document,
   opened,
   chosen,
-  file: report?.request?.file.name,
+  work,
 });
 
 /**
@@ -100,7 +131,7 @@ const startStrand = ({ document, opened, chosen, report }: PlaygroundState): Str
 export class WorkKeeper {
   private readonly controller: PlaygroundController;
   /** The strand of each `work` that has been on screen, since Undo can bring one back. */
-  private readonly strands = new WeakMap<object, Strand>();
+  private readonly strands = new WeakMap<Work, Strand>();
   strand: Strand;
 
   constructor(controller: PlaygroundController) {
@@ -109,29 +140,39 @@ export class WorkKeeper {
     controller.store.subscribe((state, previous) => {
       if (state.work === previous.work) return;
       this.save(previous);
-      this.continueStrand(this.strands.get(state.work) ?? startStrand(state));
+      this.strand = this.strands.get(state.work) ?? startStrand(state);
+      this.strands.set(state.work, this.strand);
+      this.takeGivenTitle();
     });
-  }
-
-  /** Says that the document which has just been opened goes on with a strand. */
-  continueStrand(strand: Strand): void {
-    this.strand = strand;
-    this.strands.set(this.controller.state.work, strand);
+    itemStore.subscribe(() => this.takeGivenTitle());
   }
 
   /** Says that the document which has just been opened is that of an item. */
   continueItem(id: string): void {
-    this.continueStrand({ ...startStrand(this.controller.state), item: linkToItem(id) });
+    this.strand.work.itemId = id;
+    Object.assign(this.strand, { document: this.controller.state.document, item: linkToItem(id) });
+  }
+
+  /** Shows a title that was given in the list, in this tab or another. */
+  private takeGivenTitle(): void {
+    const { work, document } = this.strand;
+    const given = work.itemId === undefined ? undefined : givenTitleOf(work.itemId);
+    if (given === undefined || (given || undefined) === document.view.title) return;
+    // The item has that title already, so this is no edit.
+    this.strand.document = { ...document, view: { ...document.view, title: given || undefined } };
+    this.controller.setView({ title: given || undefined });
   }
 
   /** Saves what has changed. With `needsItem`, an unedited document is saved too. Returns whether it has saved. */
   save(state = this.controller.state, needsItem = false): boolean {
     const { strand } = this;
     const { document } = state;
-    const stored = strand.item && findItem('scenario', strand.item.id);
-    const isNew = !strand.item && (needsItem || strand.file !== undefined);
+    const { itemId, isBrought } = strand.work;
+    const isNew = !strand.item && (needsItem || isBrought === true);
     if (document === strand.document && !isNew) return false;
-    const own = stored && !stored.deletedAt && stored.revision === strand.item?.revision ? stored : undefined;
+    const stored = itemId === undefined ? undefined : findItem('scenario', itemId);
+    const isCurrent = !strand.item || stored?.revision === strand.item.revision;
+    const own = stored && !stored.deletedAt && isCurrent ? stored : undefined;
     // A change of the view alone makes no item, no copy and no new revision.
     const isEdit = isNew || !hasSameSubstance(document, strand.document);
     if (!own && !isEdit) return false;
@@ -140,14 +181,19 @@ export class WorkKeeper {
         id: 'work-copy',
         text: 'Your work has a newer version of this scenario, so this one is saved as a copy.',
       });
-    const id = own?.id ?? newWorkId();
-    const summary = summarize(state, strand);
-    // The name of an imported file is known only until a reload.
-    summary.detail ??= stored?.detail;
-    const body = documentToJson(omitDefaultDisplay(document));
-    if (own && !isEdit) void writeItem({ ...own, ...summary, body });
-    else scenarioWork.save(id, body, summary);
-    Object.assign(strand, { document, item: linkToItem(id) });
+    const id = ((own ?? !strand.item) ? itemId : undefined) ?? newWorkId();
+    const summary = summarize(state, strand, stored);
+    const isRetitled = document.view.title !== strand.document.view.title;
+    // Each write below makes `takeGivenTitle` compare the item's title with that of the strand.
+    strand.document = document;
+    strand.work.itemId = id;
+    const program = findItem('program', id);
+    if (program && isRetitled) void writeItem({ ...program, name: document.view.title ?? '' });
+    // A title that is typed on the page replaces one from the list.
+    const header = isRetitled ? { ...summary, name: undefined } : summary;
+    if (own && !isEdit) void writeItem({ ...own, ...header, body: bodyOf(document) });
+    else scenarioWork.save(id, bodyOf(document), header);
+    strand.item = linkToItem(id);
     return true;
   }
 }

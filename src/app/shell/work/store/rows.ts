@@ -1,5 +1,5 @@
 import type { WorkRow } from '../../../common/store/work/collection.ts';
-import { isBookmark, type WorkItem } from '../../../common/store/work/items.ts';
+import { awaitsBody, isBookmark, type WorkItem } from '../../../common/store/work/items.ts';
 import { lessonWork } from '../../../lessons/store/drafts.ts';
 import { progressWork } from '../../../lessons/store/storedProgress.ts';
 import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
@@ -12,9 +12,11 @@ const kindLabels = {
   progress: 'Lesson progress',
 };
 
+export const collections = [scenarioWork, programWork, lessonWork, progressWork];
+
 /** The rows of all kinds, newest first. */
 export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
-  [scenarioWork, programWork, lessonWork, progressWork]
+  collections
     .flatMap((collection) => collection.list(items))
     .filter(({ item, tag, isDamaged }) => isDamaged || !isBookmark({ ...item, tag }))
     .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
@@ -26,7 +28,13 @@ const timeFormat = new Intl.DateTimeFormat([], { dateStyle: 'medium', timeStyle:
 
 /** "Scenario · 4 Jan 2027, 21:52 · orders.csv". */
 export const describeRow = ({ item, detail, isDamaged }: WorkRow): string =>
-  [isDamaged && 'Damaged', labelOf(item), item.updatedAt > 0 && timeFormat.format(item.updatedAt), detail]
+  [
+    isDamaged && 'Damaged',
+    awaitsBody(item) && 'Cannot be read now',
+    labelOf(item),
+    item.updatedAt > 0 && timeFormat.format(item.updatedAt),
+    detail,
+  ]
     .filter(Boolean)
     .join(' · ');
 

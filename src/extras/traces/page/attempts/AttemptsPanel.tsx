@@ -18,6 +18,7 @@ import { CostChart } from './AttemptCharts.tsx';
 import { ColumnChooser, describeDoubt } from './ColumnChooser.tsx';
 import { ModelResults } from './ModelResults.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
+import { useKeptFit } from './useKeptFit.ts';
 import './attempts.css';
 
 const SAMPLE = `task,model,answer,correct,cost
@@ -94,6 +95,7 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
   const shown = models.find(({ model }) => model === chosenModel) ?? models.at(0);
   // The source is either files or attempts that were already read from traces.
   const onlyFile = !('attempts' in source) && source.length === 1 ? source[0] : undefined;
+  useKeptFit('attempts' in source ? undefined : source[0], shown);
   const verdict = report && describeEqualCost(report);
   const notes = [
     ...doubts.map((doubt) => (value?.preview ? describeDoubt(doubt) : doubt.reason)),

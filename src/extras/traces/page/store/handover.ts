@@ -3,6 +3,7 @@ import { type AttemptRole, findCandidates } from '../../../../input/attempts/nam
 import { previewText } from '../../../../input/encoding.ts';
 import { looksLikeTrace } from '../../formats.ts';
 import { openEvaluation } from '../../../../app/common/store/dialogs.ts';
+import { requireSamePage } from '../../../../app/common/store/openingFile.ts';
 import { navigate } from '../../../../app/common/store/route.ts';
 
 const HEAD_BYTES = 262_144;
@@ -54,7 +55,9 @@ export async function offerToAttempts(files: readonly File[]): Promise<boolean> 
   const isWorthParsing = size <= MAX_UNNAMED_BYTES || isZstd || heads.some(hasAttemptColumns);
   if (!isWorthParsing) return false;
   const { callTraceWorker } = await import('./connection.ts');
-  if (!(await callTraceWorker((remote) => remote.holdsEvaluation(files)))) return false;
+  const isEvaluation = await callTraceWorker((remote) => remote.holdsEvaluation(files));
+  requireSamePage(files[0]);
+  if (!isEvaluation) return false;
   openEvaluation(files);
   return true;
 }
@@ -64,6 +67,7 @@ export async function offerToTraces(files: readonly File[]): Promise<boolean> {
   if (await offerToAttempts(files)) return true;
   if (!(await readHeads(files)).some((head) => looksLikeTrace(head))) return false;
   const { openDroppedTraces } = await import('./workflow.ts');
+  requireSamePage(files[0]);
   navigate('traces');
   void openDroppedTraces(files);
   return true;

@@ -13,6 +13,7 @@ import {
   acceptedSettings,
   currentSettings,
   type PlaygroundState,
+  type Work,
 } from '../../../../app/playground/store/state.ts';
 import { hasSteps } from '../../../../document/presentation.ts';
 import { type MeasuredOutput, readMeasuredOutput } from './steps/measuredOutput.ts';
@@ -56,11 +57,14 @@ export function throwWithoutPath(error: unknown): never {
   throw reason === text ? error : new RangeError(capitalize(reason));
 }
 
-/** Restarts as one undo step. `revise` sees every earlier edit, such as that of a field which a click has just left. */
+/**
+ * Restarts as one undo step. `revise` sees every earlier edit, such as that of a field which a click has just left.
+ * With `work` the result is another system, and the present one keeps its item, its title and its measurements.
+ */
 export function reviseTable(
   controller: PlaygroundController,
   revise: (table: Table) => Table,
-  { agents, view, isNewWork }: { agents?: number; view?: ViewSettings; isNewWork?: boolean } = {},
+  { agents, view, work }: { agents?: number; view?: ViewSettings; work?: Work } = {},
 ): Promise<void> {
   return controller
     .edit((edit) => {
@@ -72,8 +76,8 @@ export function reviseTable(
         agents: agents ?? settings.agents,
         environment: toEnvironment(process),
       };
-      const origin = isNewWork ? { work: {} } : undefined;
-      return edit.restart(scenario, { view: { ...view, table: notes }, origin });
+      const former = work && { measured: undefined, title: undefined, about: undefined };
+      return edit.restart(scenario, { view: { ...former, ...view, table: notes }, origin: work && { work } });
     })
     .catch(throwWithoutPath);
 }
@@ -82,10 +86,5 @@ export function reviseTable(
 export const applyChange = (controller: PlaygroundController, { process, agents }: Proposal): Promise<void> =>
   reviseTable(controller, (table) => joinTable(process, splitTable(table).notes), { agents });
 
-/** The steps that are replaced stay in Your work, with what was measured of them. */
 export const startFrom = (controller: PlaygroundController, { process, agents }: System): Promise<void> =>
-  reviseTable(controller, () => startTable(process), {
-    agents,
-    view: { measured: undefined },
-    isNewWork: true,
-  });
+  reviseTable(controller, () => startTable(process), { agents, work: {} });

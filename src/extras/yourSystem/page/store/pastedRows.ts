@@ -52,16 +52,12 @@ function fillCell(
   throw new RangeError(`${quote(cell)} is in none of the columns Step, Takes and Limit.`);
 }
 
-/**
- * Pastes from a cell on, down and to the right, or by the headings if there are any. Rows with a name and a time are
- * new steps, and several of them at the top replace the table. Throws a RangeError that names the row at fault.
- */
-export function pasteRows(
-  table: Table,
-  text: string,
-  at: { index: number; column: Column },
-  rangeOf: RangeOf,
-): Table {
+interface Place {
+  index: number;
+  column: Column;
+}
+
+function readPasted(text: string, at: Place) {
   const lines = text
     .split('\n')
     .filter((line) => line.trim() !== '')
@@ -70,13 +66,25 @@ export function pasteRows(
   const hasHeadings = lines.length > 1 && named.some(({ column }) => column) && !/\d/.test(lines[0].join());
   const byPlace = COLUMNS.slice(COLUMNS.indexOf(at.column)).map((column) => ({ column }));
   const [headings, rows]: [Heading[], string[][]] = hasHeadings ? [named, lines.slice(1)] : [byPlace, lines];
+  const filled = headings.slice(0, rows[0].length).map(({ column }) => column);
+  const areNew = filled.includes('name') && filled.includes('time');
+  const replacesAll = areNew && at.index === 0 && lines.length > 1;
+  return { headings, rows, filled, areNew, replacesAll };
+}
+
+/** Whether the text is a whole pipeline, which takes the place of all steps. */
+export const replacesSteps = (text: string, at: Place): boolean => readPasted(text, at).replacesAll;
+
+/**
+ * Pastes from a cell on, down and to the right, or by the headings if there are any. Rows with a name and a time are
+ * new steps, and several of them at the top replace the table. Throws a RangeError that names the row at fault.
+ */
+export function pasteRows(table: Table, text: string, at: Place, rangeOf: RangeOf): Table {
+  const { headings, rows, filled, areNew, replacesAll } = readPasted(text, at);
   if (at.index + rows.length > MAX_STEPS)
     throw new RangeError(
       `Nothing was pasted: that makes ${at.index + rows.length} steps; expected at most ${MAX_STEPS}.`,
     );
-  const filled = headings.slice(0, rows[0].length).map(({ column }) => column);
-  const areNew = filled.includes('name') && filled.includes('time');
-  const replacesAll = areNew && at.index === 0 && lines.length > 1;
   const steps = replacesAll ? [] : [...table.steps];
   for (const [offset, cells] of rows.entries()) {
     const index = at.index + offset;

@@ -1,0 +1,60 @@
+/** What the list does with items of any kind. */
+import { downloadFile } from '../../../common/download.ts';
+import { packItems } from '../../../common/store/work/archive.ts';
+import type { WorkRow } from '../../../common/store/work/collection.ts';
+import { listKeys, readValues, takeStrayBackups } from '../../../common/store/work/database.ts';
+import {
+  findItem,
+  itemStore,
+  loadBodies,
+  newWorkId,
+  PREFIX,
+  readBody,
+  restoreBackups,
+  type WorkItem,
+  writeItem,
+  writeItems,
+} from '../../../common/store/work/items.ts';
+import { createDraft, findDraft, saveDraft } from '../../../lessons/store/drafts.ts';
+import { adoptFormerScenarios } from '../../../playground/files/store/scenarioWork.ts';
+import { collections } from './rows.ts';
+
+const findLesson = ({ kind, id }: WorkItem) => (kind === 'lesson' ? findDraft(id)?.lesson : undefined);
+
+/** An empty name brings back the automatic title, which a lesson does not have. */
+export function renameItem(item: WorkItem, name: string): void {
+  const lesson = findLesson(item);
+  void writeItem({ ...item, name: lesson ? undefined : name });
+  if (lesson && name) saveDraft(item.id, { ...lesson, title: name });
+}
+
+/** Answers are one learner's, so a copy would be nobody's. */
+export const canDuplicate = ({ item, isDamaged }: WorkRow): boolean => item.kind !== 'progress' && !isDamaged;
+
+export async function duplicateItem({ item, title }: WorkRow): Promise<void> {
+  const name = `${title} (copy)`;
+  const lesson = findLesson(item);
+  if (lesson) return void createDraft({ ...lesson, title: name });
+  const scenario = item.kind === 'program' ? findItem('scenario', item.id) : undefined;
+  const now = Date.now();
+  const fresh = { id: newWorkId(), name, createdAt: now, updatedAt: now, revision: now, bodyKey: undefined };
+  const copy = async (one: WorkItem): Promise<WorkItem> => ({ ...one, ...fresh, body: await readBody(one) });
+  await writeItems(await Promise.all([item, ...(scenario ? [scenario] : [])].map(copy)));
+}
+
+export async function downloadAll(): Promise<void> {
+  const { extension, text } = await packItems([...itemStore.getState().values()]);
+  downloadFile(`your${extension}`, 'application/octet-stream', text);
+}
+
+/** Lists what the database has although localStorage does not know of it, as after a crash during a first visit. */
+export async function adoptStrays(): Promise<void> {
+  await takeStrayBackups(restoreBackups);
+  await loadBodies();
+  await adoptFormerScenarios();
+  const isStray = (key: string): boolean =>
+    ![...itemStore.getState().values()].some(({ bodyKey }) => bodyKey === key);
+  const bodyKeys = (await listKeys(PREFIX)).filter(isStray);
+  for (const [index, body] of (await readValues(bodyKeys)).entries())
+    if (isStray(bodyKeys[index])) collections.some((collection) => collection.adopt(bodyKeys[index], body));
+}

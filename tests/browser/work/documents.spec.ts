@@ -1,0 +1,119 @@
+import { readFile } from 'node:fs/promises';
+import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
+import { dropFile } from '../dropFile.ts';
+import { expect, test } from '../playground/fixture.ts';
+import { listIn, openList } from './fixture.ts';
+import { renameStep, stepNameIn } from './kinds.ts';
+
+test('a system has one name, and a pasted pipeline is another system', async ({ playground: app, page }) => {
+  await app.open('your-system');
+  await renameStep(app, 'Write the essay');
+  await app.dropFile('runs.csv', 'agents,tasks per day\n4,130\n8,200\n');
+  await app.click('Add it to “Your system” instead');
+  const measured = page.getByRole('textbox', { name: 'Measured' });
+  await expect(measured).toHaveValue(/130/);
+  const rows = await openList(app);
+  await expect(rows).toHaveCount(1);
+  await app.button('Rename Your system').click();
+  await page.getByRole('textbox', { name: 'Name', exact: true }).fill('Essay pipeline');
+  await page.keyboard.press('Enter');
+  await rows.getByRole('link').click();
+  await expect(app.title).toHaveText('Essay pipeline');
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Control+s')]);
+  expect(saved.suggestedFilename()).toBe('essay-pipeline.json');
+  expect(JSON.parse(await readFile(await saved.path(), 'utf8')).view.title).toBe('Essay pipeline');
+
+  await stepNameIn(page).evaluate((field) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', 'Ask\t1 min\nAnswer\t2 min');
+    field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  });
+  await expect(app.title).toHaveText('Your system');
+  await expect(measured).toHaveCount(0);
+  await app.click('New system');
+  await expect(stepNameIn(page)).toHaveValue('Do the task');
+
+  await page.setViewportSize({ width: 390, height: 664 });
+  await expect(await openList(app)).toHaveText([/Your system.*Ask, Answer/, /Essay pipeline/]);
+  await app.button('Duplicate Essay pipeline').click();
+  await expect(rows.first()).toContainText('Essay pipeline (copy)');
+  const sizes = await rows
+    .getByRole('button')
+    .evaluateAll((all) => all.flatMap((one) => [one.clientWidth, one.clientHeight]));
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(44);
+  expect(sizes).toHaveLength(24);
+});
+
+test('an evaluation is listed after a reload, without its replies', async ({ playground: app, page }) => {
+  await app.open('playground?example=raft');
+  const attempts = Array.from({ length: 60 }, (_, row) => {
+    const isCorrect = row % 12 < 7 !== row % 5 < 1;
+    return `q${Math.floor(row / 4)},${isCorrect ? 'secret' : `secret${row % 2}`},${isCorrect}`;
+  });
+  await dropFile(page, 'quiz.csv', ['task,answer,correct', ...attempts].join('\n'));
+  await app.button('Open in Playground').waitFor();
+  await page.reload();
+  const rows = await openList(app);
+  await expect(rows).toHaveText([/Quiz.*quiz\.csv/]);
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('secret');
+  await rows.getByRole('link').click();
+  await expect(app.title).toHaveText('Quiz');
+});
+
+test('answers outlast a failed read of the database', async ({ playground: app, page, address }) => {
+  await page.addInitScript(() => {
+    let failures = Number(sessionStorage.getItem('failures'));
+    const open = indexedDB.open.bind(indexedDB);
+    indexedDB.open = (name) => {
+      if (failures-- > 0) throw new DOMException('Connection lost.', 'UnknownError');
+      return open(name);
+    };
+  });
+  const prediction = {
+    prompt: 'Will it spread?',
+    options: ['Yes', 'No'],
+    answer: 0,
+    explanation: 'It does.',
+  };
+  // Progress holds the lesson's address, and moves to the database if that is long.
+  const notes = Array.from({ length: 1000 }, (_, at) => Math.sin(at).toString(36).slice(3)).join(' ');
+  const steps = [
+    { title: 'Guess', text: 'Look.', notes, prediction, playground: findShipped('playground?example=raft') },
+  ];
+  await page.goto(`${address}#lessons`);
+  await page.getByRole('button', { name: 'New lesson' }).waitFor();
+  await dropFile(page, 'long.lesson.json', encodeLessonFile({ title: 'Long', steps }));
+  await page.getByRole('group', { name: 'Prediction' }).getByRole('button', { name: 'No' }).click();
+  await app.picker('Lesson step').selectOption('Summary');
+  const score = page.getByText('You predicted 0 of 1 correctly');
+  await expect(score).toBeVisible();
+  for (const failures of [1, 1000, 0]) {
+    await page.evaluate((count) => sessionStorage.setItem('failures', String(count)), failures);
+    await page.reload();
+    await expect(
+      failures > 1 ? page.locator('main').getByText('storage cannot be read') : score,
+    ).toBeVisible();
+  }
+  await expect((await openList(app)).filter({ hasText: 'Lesson progress' })).toHaveCount(1);
+  await expect(listIn(page)).not.toContainText('Damaged');
+});
+
+test('Share waits for a file that is loading', async ({ playground: app, page }) => {
+  await app.openExample('raft');
+  // The file is slow to read until the test lets it go.
+  await page.evaluate(() => {
+    const held = new Promise((resolve) => addEventListener('release', resolve));
+    Blob.prototype.arrayBuffer = async function (this: Blob) {
+      await held;
+      return new Response(this).arrayBuffer();
+    };
+  });
+  await dropFile(page, 'friends.txt', 'Ada Bo\nBo Cy');
+  await expect(page.getByRole('progressbar', { name: 'Opening friends.txt' })).toBeVisible();
+  await app.button('Share').click();
+  const dialog = page.getByRole('dialog', { name: 'Share' });
+  await expect(dialog).toContainText('Opening friends.txt');
+  await page.evaluate(() => dispatchEvent(new Event('release')));
+  await expect(dialog.getByRole('textbox').first()).toHaveValue(/#v2\./);
+});
