@@ -77,10 +77,17 @@ test('answers outlast a failed read of the database', async ({ playground: app, 
     explanation: 'It does.',
   };
   // Progress holds the lesson's address, and moves to the database if that is long.
-  const notes = Array.from({ length: 1000 }, (_, at) => Math.sin(at).toString(36).slice(3)).join(' ');
-  const steps = [
-    { title: 'Guess', text: 'Look.', notes, prediction, playground: findShipped('playground?example=raft') },
-  ];
+  const steps = [0, 1, 2].map((step) => ({
+    title: 'Guess',
+    text: 'Look.',
+    notes: Array.from({ length: 300 }, (_, at) =>
+      Math.sin(300 * step + at)
+        .toString(36)
+        .slice(3),
+    ).join(' '),
+    prediction: step === 0 ? prediction : undefined,
+    playground: findShipped('playground?example=raft'),
+  }));
   await page.goto(`${address}#lessons`);
   await page.getByRole('button', { name: 'New lesson' }).waitFor();
   await dropFile(page, 'long.lesson.json', encodeLessonFile({ title: 'Long', steps }));

@@ -112,7 +112,7 @@ export async function openArchive(file: File): Promise<void> {
       added.push({ ...item, bodyKey: isKept ? undefined : present.bodyKey });
     }
   }
-  await writeItems([...replaced, ...added]);
+  void writeItems([...replaced, ...added]);
   const countRows = (all: WorkItem[]): number =>
     all.filter((one) => !isBookmark(one) && !isPartOfProgram(one)).length;
   const known = countRows(items) - countRows(added);
