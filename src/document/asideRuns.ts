@@ -7,21 +7,11 @@
 import { sort } from 'd3';
 import type { PinnedRun, PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
-import { designsOf, detachCurrentRun, idOf, isTicked, locateDesigns, withRuns } from './designs.ts';
+import { designsOf, detachCurrentRun, isTicked, withRuns } from './designs.ts';
 import { commandsWithout } from './differences.ts';
-import { identify } from './identity.ts';
 import { followCommands } from './linkedRuns.ts';
-import { originalOf } from './links/exampleLink.ts';
 import { inherit } from './ownSettings.ts';
 import type { Catalog } from './parameters.ts';
-
-/** A comparison from release 0.14 or earlier stores no `aside`. All of the example's missing designs are aside there. */
-function listAside(catalog: Catalog, document: PlaygroundDocument): readonly PinnedRun[] {
-  const original = originalOf(document);
-  if (document.aside || !document.comparison || !original) return document.aside ?? [];
-  const positions = locateDesigns(document);
-  return identify(catalog, original).pinned.filter((_, index) => positions[index + 1] < 0);
-}
 
 /** A design with the shared settings, and the user's changes and actions, that the current run has now. */
 function catchUp(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun): PinnedRun {
@@ -36,15 +26,14 @@ function catchUp(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun)
 }
 
 /** The document with nothing set aside. The first design is the current run, and the others are in the example's order. */
-export function withAllDesigns(catalog: Catalog, shown: PlaygroundDocument): PlaygroundDocument {
-  const document = identify(catalog, shown);
-  const aside = listAside(catalog, document).map((run) => catchUp(catalog, document, run));
+export function withAllDesigns(catalog: Catalog, document: PlaygroundDocument): PlaygroundDocument {
+  const aside = (document.aside ?? []).map((run) => catchUp(catalog, document, run));
   if (aside.length === 0) return document;
   const current = detachCurrentRun(document);
   const [first, ...others] = isTicked(current)
     ? [...aside, current, ...document.pinned]
     : [current, ...aside, ...document.pinned];
-  const ids = designsOf(document).map(idOf);
-  const rank = (run: PinnedRun): number => (ids.includes(idOf(run)) ? ids.indexOf(idOf(run)) : ids.length);
+  const ids = designsOf(document).map(({ design }) => design);
+  const rank = ({ design }: PinnedRun): number => (ids.includes(design) ? ids.indexOf(design) : ids.length);
   return withRuns({ ...document, aside: [] }, [first, ...sort(others, rank)]);
 }

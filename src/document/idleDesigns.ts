@@ -2,7 +2,7 @@ import type { PinnedRun, PlaygroundDocument } from '../content/schema/document.t
 import { finderOf } from '../engine/contract/description.ts';
 import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
-import { designsOf, idOf } from './designs.ts';
+import { designsOf } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
 import type { Catalog } from './parameters.ts';
 import { chartsOf, hasChart } from './presentation.ts';
@@ -31,7 +31,7 @@ export function withoutIdleDesigns(
   const [chart] = chartsOf(catalog, document);
   const others = designsOf(opened).slice(1);
   const isDesign = ({ linked, design }: PinnedRun): boolean =>
-    linked === true && others.some((one) => idOf(one) === design);
+    linked === true && others.some((one) => one.design === design);
   const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
     !isTakenOver &&

@@ -4,7 +4,6 @@ import type { Value } from '../engine/contract/params.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { carryCommands } from './carriedCommands.ts';
 import { labelAfterChange } from './givenLabels.ts';
-import { identify } from './identity.ts';
 import { optionOf, readOptionId } from './options.ts';
 import { listSettingsToOwn, wouldFollow } from './ownSettings.ts';
 import { type Catalog, withLiveValues, withValue } from './parameters.ts';
@@ -30,7 +29,7 @@ export function withOwnValues(
   edited: number,
   values: Readonly<Record<string, Value>>,
 ): PinnedRun[] {
-  const { pinned } = identify(catalog, document);
+  const { pinned } = document;
   const source = pinned[edited - 1];
   return pinned.map((run) => {
     const shared = Object.entries(values).filter(
@@ -63,11 +62,10 @@ export function withOwnScenario(
   edited: number,
   scenario: Scenario,
 ): PinnedRun[] {
-  const current = identify(catalog, document);
-  const run = current.pinned[edited - 1];
+  const run = document.pinned[edited - 1];
   const changed = { scenario, commands: carryCommands(run, scenario, Infinity) };
-  const own = [...new Set([...(run.own ?? []), ...listSettingsToOwn(catalog, changed, current)])];
+  const own = [...new Set([...(run.own ?? []), ...listSettingsToOwn(catalog, changed, document)])];
   const label = labelAfterChange(catalog, run.label, withLiveValues(run.scenario, run.commands), scenario);
   const option = findRow(catalog, document, run, scenario);
-  return current.pinned.with(edited - 1, { ...run, ...changed, own, label, option });
+  return document.pinned.with(edited - 1, { ...run, ...changed, own, label, option });
 }

@@ -1,5 +1,3 @@
-import type { PlaygroundDocument } from '../content/schema/document.ts';
-
 /** Stands for the colour of a compared run, by its position. `placeOfColour` says which of the theme's that is. */
 export interface RunColour {
   readonly run: number;
@@ -9,10 +7,6 @@ export const RUN_COLOURS: readonly RunColour[] = Array.from({ length: 7 }, (_, r
 
 /** The colour of the current run (0) or a pinned run, in every view. A line in it also takes the run's dashes. */
 export const runColour = (index: number): RunColour => RUN_COLOURS[index % RUN_COLOURS.length];
-
-/** The position of the run that has the first colour, which is teal with a solid line. */
-export const findTealRun = ({ pinned }: Pick<PlaygroundDocument, 'pinned'>): number =>
-  runColour(1 + pinned.findIndex((run) => run.hasFirstColour)).run;
 
 /** By run: its place in the theme's lists of colours and dashes. */
 export type ColourPlaces = readonly number[];

@@ -2,7 +2,7 @@
 import type { PlaygroundDocument, ScalingSettings } from '../content/schema/document.ts';
 import { changesBeyondControls } from './differences.ts';
 import { originalOf } from './links/exampleLink.ts';
-import type { Catalog } from './parameters.ts';
+import { type Catalog, isSameValue } from './parameters.ts';
 
 const ENOUGH_SEEDS = 12;
 
@@ -21,24 +21,16 @@ export function withEnoughSeeds(
   const original = originalOf(after);
   const shipped = original?.display?.sliderStops && original.view.scaling;
   if (!shipped?.seeds || shipped.seeds >= ENOUGH_SEEDS) return after;
-  const listDepartures = ({ view: { scaling }, scenario }: PlaygroundDocument): string[] => [
-    ...(scaling?.measure === shipped.measure ? [] : ['measure']),
-    ...(axisOf(scaling) === axisOf(shipped) ? [] : ['axis']),
+  const { scaling } = after.view;
+  // Any other number than these two is the choice of an author, or of a user before release 0.16.
+  if (scaling?.areSeedsChosen || ![shipped.seeds, ENOUGH_SEEDS].includes(scaling?.seeds ?? 0)) return after;
+  const listDepartures = ({ view, scenario }: PlaygroundDocument): string[] => [
+    ...(view.scaling?.measure === shipped.measure ? [] : ['measure']),
+    ...(axisOf(view.scaling) === axisOf(shipped) ? [] : ['axis']),
     ...changesBeyondControls(catalog, original, scenario).map(({ path }) => path),
   ];
   const [earlier, present] = [before, after].map(listDepartures);
-  const [usual, seeds] = [earlier, present].map(({ length }) => (length > 0 ? ENOUGH_SEEDS : shipped.seeds));
-  const { scaling } = after.view;
-  // A Try in Why? keeps the example's few seeds, which must not then hold for whatever is changed next.
-  const outgrows = scaling?.seeds === shipped.seeds && present.some((one) => !earlier.includes(one));
-  const isChosen = scaling?.seeds !== before.view.scaling?.seeds || (scaling?.seeds !== usual && !outgrows);
-  if (isChosen || seeds === scaling?.seeds) return after;
+  const seeds = present.length > 0 ? ENOUGH_SEEDS : shipped.seeds;
+  if (isSameValue(earlier, present) || seeds === scaling?.seeds) return after;
   return { ...after, view: { ...after.view, scaling: { ...scaling, seeds } } };
-}
-
-/** Takes back what `withEnoughSeeds` did, for an edit whose result was promised on the seeds of `before`. */
-export function withSeedsOf(before: PlaygroundDocument, after: PlaygroundDocument): PlaygroundDocument {
-  const seeds = before.view.scaling?.seeds;
-  if (after.view.scaling?.seeds === seeds) return after;
-  return { ...after, view: { ...after.view, scaling: { ...after.view.scaling, seeds } } };
 }

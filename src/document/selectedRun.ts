@@ -4,7 +4,6 @@
  */
 import type { PlaygroundDocument } from '../content/schema/document.ts';
 import { runsOf } from './designs.ts';
-import { identify } from './identity.ts';
 import { worksAlone } from './options.ts';
 import { differInFamily, shares } from './ownSettings.ts';
 import { type Catalog, findParameter } from './parameters.ts';
@@ -17,24 +16,24 @@ export interface RunSetting {
 }
 
 /** The position of the selected run. Undefined if none is selected, or if that run has left the screen. */
-export function locateSelected(catalog: Catalog, document: PlaygroundDocument): number | undefined {
+export function locateSelected(document: PlaygroundDocument): number | undefined {
   const { selected } = document.view;
   if (selected === undefined || document.pinned.length === 0) return undefined;
-  const run = runsOf(identify(catalog, document)).findIndex(({ design }) => design === selected);
+  const run = runsOf(document).findIndex(({ design }) => design === selected);
   return run < 0 ? undefined : run;
 }
 
 /** The selected run, or else the current one. A kept run is a snapshot, which no control edits. */
-export function locateEdited(catalog: Catalog, document: PlaygroundDocument): number {
-  const run = locateSelected(catalog, document) ?? 0;
+export function locateEdited(document: PlaygroundDocument): number {
+  const run = locateSelected(document) ?? 0;
   return run > 0 && document.pinned[run - 1].linked ? run : 0;
 }
 
 /** The run whose module a family's menu shows: the edited one, unless it has the whole family from the current run. */
-export function locateFamily(catalog: Catalog, document: PlaygroundDocument, family: string): number {
-  const run = locateEdited(catalog, document);
+export function locateFamily(document: PlaygroundDocument, family: string): number {
+  const run = locateEdited(document);
   if (run === 0) return 0;
-  const runs = runsOf(identify(catalog, document));
+  const runs = runsOf(document);
   return differInFamily(runs[run], runs[0], family) ? run : 0;
 }
 
@@ -45,7 +44,7 @@ export function locateSetting(
   setting: RunSetting,
 ): RunSetting {
   if (setting.run === 0) return setting;
-  const runs = runsOf(identify(catalog, document));
+  const runs = runsOf(document);
   const [current, design] = [runs[0], runs[setting.run]];
   const counterpart = findCounterpart(catalog, current.scenario, design.scenario, setting.path);
   return counterpart && shares(catalog, current, design, setting.path)
@@ -66,7 +65,7 @@ export function locateControl(catalog: Catalog, document: PlaygroundDocument, pa
       : findParameter(catalog, runs[run].scenario, path) !== undefined;
   const first = runs.findIndex(({ linked }, run) => (run === 0 || linked) && has(run));
   if (first < 0) return { run: 0, path };
-  const edited = locateEdited(catalog, document);
+  const edited = locateEdited(document);
   const counterpart =
     edited > 0 &&
     (path !== 'agents' || has(edited)) &&

@@ -39,8 +39,8 @@ const breaksDown = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): boo
   ) && hasOutsideChanges(setup);
 
 /** An example's sentence about three or more designs need not mention the one that the user has selected. */
-const singlesOutRun = ({ catalog, document }: ScalingSetup): boolean =>
-  document.pinned.length > 1 && locateSelected(catalog, document) !== undefined;
+const singlesOutRun = ({ document }: ScalingSetup): boolean =>
+  document.pinned.length > 1 && locateSelected(document) !== undefined;
 
 /** A card's answer, with the curves in the order in which it names them. */
 interface Card extends ExampleAnswer {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { withoutRun } from '../../src/document/comparison.ts';
+import { addRun } from '../../src/document/identity.ts';
 import { seriesStyle } from '../../src/app/views/charts/draw/series.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
@@ -8,7 +9,7 @@ import { encodeFile } from '../../src/document/links/savedFile.ts';
 import { builtInLessons } from '../../src/teaching/lessons/library/index.ts';
 import { runLabels } from '../../src/document/lineup.ts';
 import { findColourPlaces } from '../../src/document/colourPlaces.ts';
-import { findTealRun, placeOfColour, runColour } from '../../src/document/runColour.ts';
+import { placeOfColour, runColour } from '../../src/document/runColour.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 import { palette } from '../app/views/helpers.ts';
 
@@ -16,6 +17,7 @@ const placesOf = (document: PlaygroundDocument): number[] =>
   [document, ...document.pinned].map((_, run) =>
     placeOfColour(runColour(run), findColourPlaces(catalog, document)),
   );
+const findTealRun = (document: PlaygroundDocument): number => placesOf(document).indexOf(0);
 const tealLabelOf = (document: PlaygroundDocument): string =>
   runLabels(catalog, document)[findTealRun(document)];
 
@@ -38,16 +40,20 @@ describe('an example whose second design wins', () => {
       expect(placesOf(one)).toEqual([1, 0, 2]);
   });
 
-  it('leaves the colours of a document that was stored without that order', () => {
-    const text = encodeFile(document).replace('"hasFirstColour": true,', '');
-    expect(placesOf(loadText(text, 'old.json').document)).toEqual([0, 1, 2]);
+  it('gives a document that was stored without colours the order that it had', () => {
+    const open = (flag: string) => {
+      const text = encodeFile(document)
+        .replace('"hasFirstColour": true,', flag)
+        .replaceAll(/"colour": \d,/g, '');
+      return placesOf(loadText(text, 'old.json').document);
+    };
+    expect(open('"hasFirstColour": true,')).toEqual([1, 0, 2]);
+    expect(open('')).toEqual([0, 1, 2]);
   });
 
-  it('gives a kept run the next colour, and teal to the current run once the winner is removed', () => {
-    const { scenario, commands, pinned } = document;
-    expect(placesOf({ ...document, pinned: [...pinned, { scenario, commands }] })).toEqual([1, 0, 2, 3]);
-    expect(placesOf({ ...document, pinned: pinned.slice(0, 1) })).toEqual([1, 0]);
-    expect(placesOf({ ...document, pinned: pinned.slice(1) })).toEqual([0, 1]);
+  it('gives a kept run the next colour', () => {
+    const { scenario, commands } = document;
+    expect(placesOf(addRun(catalog, document, { scenario, commands }))).toEqual([1, 0, 2, 3]);
   });
 
   it('leaves the other runs their colours when the user removes one', () => {

@@ -1,5 +1,6 @@
 /** Edits a document as the page's controls do. */
 import { randomLcg, range } from 'd3';
+import { addRun } from '../../src/document/identity.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { finderOf } from '../../src/engine/contract/description.ts';
 import { settingsOf } from '../../src/document/givenLabels.ts';
@@ -12,8 +13,8 @@ import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 export const faults = catalog.flatMap(({ family, parts }) => (family === 'faults' ? parts : []));
 
 export function keep(document: PlaygroundDocument): PlaygroundDocument {
-  const { scenario, commands, pinned } = document;
-  return { ...document, pinned: [...pinned, { scenario, commands }] };
+  const { scenario, commands } = document;
+  return addRun(catalog, document, { scenario, commands });
 }
 
 export function flip(document: PlaygroundDocument, path: string): PlaygroundDocument {

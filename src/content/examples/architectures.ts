@@ -44,7 +44,12 @@ export const architectureExamples: Example[] = defineExamples([
       architecture: { ...relayScenario.architecture, ...handoffReview },
     },
     label: 'Reviewed',
-    pinned: { Unchecked: { architecture: relayScenario.architecture } },
+    pinned: {
+      Unchecked: {
+        own: ['architecture.checks', 'architecture.catches', 'architecture.falseAlarms'],
+        architecture: relayScenario.architecture,
+      },
+    },
     view: {
       ...teamView,
       main: 'environment',
@@ -98,7 +103,7 @@ export const architectureExamples: Example[] = defineExamples([
       environment: { id: 'requests', rate: 15 },
       architecture: { id: 'microservices', services: 3, routing: 'shortest' },
     },
-    pinned: { Monolith: { architecture: { id: 'monolith', routing: 'shortest' } } },
+    pinned: { Monolith: { own: ['architecture'], architecture: { id: 'monolith', routing: 'shortest' } } },
     winner: 'Monolith',
     view: {
       main: 'environment',

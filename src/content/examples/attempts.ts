@@ -68,8 +68,16 @@ export const attemptExamples: Example[] = defineExamples([
     scenario: { agents: 10, network: teamNetwork, environment: codeBenchmark, architecture: vote },
     label: 'Cheap vote',
     pinned: {
-      'Strong model': { agents: 1, environment: { ...codeBenchmark, model: 'strong' } },
-      Cascade: { agents: 3, architecture: { ...vote, strategy: 'cascade' } },
+      'Strong model': {
+        own: ['agents', 'environment.model'],
+        agents: 1,
+        environment: { ...codeBenchmark, model: 'strong' },
+      },
+      Cascade: {
+        own: ['agents', 'architecture.strategy'],
+        agents: 3,
+        architecture: { ...vote, strategy: 'cascade' },
+      },
     },
     winner: 'Strong model',
     view: {
@@ -119,7 +127,7 @@ export const attemptExamples: Example[] = defineExamples([
       architecture: { ...vote, strategy: 'debate' },
     },
     label: 'Debate',
-    pinned: { Vote: { agents: 4, architecture: vote } },
+    pinned: { Vote: { own: ['agents', 'architecture.strategy'], agents: 4, architecture: vote } },
     view: {
       ...view,
       charts: [SUCCESS, CALLS, 'environment.notChosen'],

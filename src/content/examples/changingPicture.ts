@@ -86,7 +86,7 @@ export const changingPictureExamples = defineExamples([
       learner: { id: 'decentralized-sgd', rate: 0.65, stepSeconds: 0.75, waits: true, skipsBacklog: true },
     },
     label: 'With neighbours',
-    pinned: { Alone: { topology: hiddenPictureTopologies.nobody } },
+    pinned: { Alone: { own: ['topology.links'], topology: hiddenPictureTopologies.nobody } },
     view: {
       charts: [MATCH],
       controls: [INTERVAL, 'agents', CLUES],

@@ -73,7 +73,7 @@ export const checkpointExamples: Example[] = defineExamples([
       remedies: [{ id: 'checkpoints', everySeconds: 50, saveSeconds: 1 }],
     },
     label: 'With a standby',
-    pinned: { 'One worker': { agents: 1 } },
+    pinned: { 'One worker': { own: ['agents'], agents: 1 } },
     view: {
       main: 'environment',
       panel: 'Checkpoints',

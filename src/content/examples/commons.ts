@@ -130,7 +130,7 @@ export const commonsExamples = defineExamples([
       learner: { id: 'q-learning', alpha: 0.1, gamma: 0, epsilon: 0.05, roundSeconds: 0.1 },
     },
     label: 'Each for itself',
-    pinned: { 'Pay for the harm': { environment: { ...sea, fee: 1 } } },
+    pinned: { 'Pay for the harm': { own: ['environment.fee'], environment: { ...sea, fee: 1 } } },
     winner: 'Pay for the harm',
     view: {
       main: 'environment',

@@ -72,7 +72,7 @@ export const consensusExamples: Example[] = defineExamples([
     },
     commands: overwriteScript,
     label: 'Newer entry cut off',
-    pinned: { 'Newer entry replicated': { commands: commitScript } },
+    pinned: { 'Newer entry replicated': { own: [], commands: commitScript } },
     summaryView: {},
     view: {
       main: 'network',
@@ -158,7 +158,10 @@ export const consensusExamples: Example[] = defineExamples([
     },
     label: 'Timeout under a round trip',
     pinned: {
-      'Longer, random timeout': { protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 } },
+      'Longer, random timeout': {
+        own: ['protocol.timeoutMax'],
+        protocol: { id: 'multi-paxos', timeoutMin: 0.15, timeoutMax: 1 },
+      },
     },
     winner: 'Longer, random timeout',
     summaryView: { panel: 'Timeline' },
@@ -272,7 +275,12 @@ export const consensusExamples: Example[] = defineExamples([
       faults: [{ ...crashAfterPrepare, named: '0', atSeconds: 0.9 }],
     },
     label: 'The coordinator crashes',
-    pinned: { 'A participant crashes': { faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }] } },
+    pinned: {
+      'A participant crashes': {
+        own: ['faults.crash.atSeconds', 'faults.crash.named'],
+        faults: [{ ...crashAfterPrepare, named: '2', atSeconds: 0.4 }],
+      },
+    },
     winner: 'A participant crashes',
     view: {
       main: 'environment',
@@ -317,7 +325,7 @@ export const consensusExamples: Example[] = defineExamples([
       environment,
       faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 1, lastsSeconds: 4 }],
     },
-    pinned: { 'Two-phase commit': { protocol: { id: 'two-phase-commit' } } },
+    pinned: { 'Two-phase commit': { own: ['protocol'], protocol: { id: 'two-phase-commit' } } },
     summaryView: {},
     view: {
       main: 'network',

@@ -1,9 +1,20 @@
+import { compareRuns } from '../schema/compareRuns.ts';
 import type { DisplaySettings, NamedPicture } from '../schema/display.ts';
 import type { ViewSettings } from '../schema/document.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Example } from './example.ts';
+
+/** A run beside the first. It replaces whole fields of the scenario, or the commands. */
+interface RivalSpec extends Partial<Scenario> {
+  /**
+   * The settings that define it: a family such as "protocol", a parameter such as "learner.rate", or "agents". It
+   * shares all others with the first run, and has its label and its part in the answer only while these are unchanged.
+   */
+  own: readonly string[];
+  commands?: readonly Command[];
+}
 
 interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, 'pictures'> {
   /** What differs from `plainScenario`. */
@@ -12,8 +23,8 @@ interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, '
   commands?: readonly Command[];
   /** Names the scenario next to its pinned runs. */
   label?: string;
-  /** The runs that it is compared with, by label. Each replaces whole fields of the scenario, or the commands. */
-  pinned?: Readonly<Record<string, Partial<Scenario> & Pick<ExampleSpec, 'commands'>>>;
+  /** The runs that it is compared with, by label. Links store that label as the run's id. */
+  pinned?: Readonly<Record<string, RivalSpec>>;
   /** The label of the pinned run that wins at the opening settings, if one does. It takes the first colour. */
   winner?: string;
   /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
@@ -49,26 +60,30 @@ function defineExample(spec: ExampleSpec): Example {
     ...display
   } = content;
   const scenario: Scenario = { ...plainScenario, ...overrides };
-  const pinnedRuns = Object.entries(pinned).map(([runLabel, { commands: runCommands, ...changes }]) => ({
-    label: runLabel,
+  const pinnedRuns = Object.entries(pinned).map(([design, { own, commands: runCommands, ...changes }]) => ({
+    label: design,
     // It follows the user's changes to the settings that it shares with the main run.
     linked: true,
-    ...(runLabel === winner && { hasFirstColour: true }),
     scenario: { ...scenario, ...changes },
     commands: runCommands ?? commands,
+    design,
+    own,
   }));
+  const first = {
+    scenario,
+    commands,
+    ...(label && { label }),
+    ...(pinnedRuns.length > 0 && { design: label ?? 'first' }),
+  };
   const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
   return {
     ...{ id, listing, source, title, question, description, summary, keywords },
     ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat },
     document: {
       example: id,
-      scenario,
-      commands,
-      pinned: pinnedRuns,
+      ...compareRuns(first, pinnedRuns, 1 + pinnedRuns.findIndex(({ design }) => design === winner)),
       view: pinnedRuns.length > 0 ? sideBySide(viewWithCurve) : viewWithCurve,
       display: { ...display, ...(summaryView && { pictures: liveAndSummary(view, summaryView.panel) }) },
-      ...(label && { label }),
     },
   };
 }

@@ -120,7 +120,7 @@ export const doctorExamples: Example[] = defineExamples([
       population: { id: 'specialists', kinds: 4 },
     },
     label: 'Five opinions',
-    pinned: { 'One opinion': { environment: { ...triage, readers: 1 } } },
+    pinned: { 'One opinion': { own: ['environment.readers'], environment: { ...triage, readers: 1 } } },
     winner: 'One opinion',
     view: {
       main: 'environment',

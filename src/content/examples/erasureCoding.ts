@@ -104,7 +104,9 @@ export const erasureCodingExamples: Example[] = defineExamples([
       remedies: [{ ...packets, spares: 3 }],
     },
     label: 'Erasure coding',
-    pinned: { 'No error correction': { remedies: [{ ...packets, spares: 0 }] } },
+    pinned: {
+      'No error correction': { own: ['remedies.parity.spares'], remedies: [{ ...packets, spares: 0 }] },
+    },
     view: {
       charts: [REACHED, 'world.bytes'],
       scaling: { measure: 'coverage', seeds: 48 },

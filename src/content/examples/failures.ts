@@ -85,7 +85,12 @@ export const failureExamples: Example[] = defineExamples([
       architecture: { id: 'monolith', ...deployment },
     },
     label: 'Monolith',
-    pinned: { Microservices: { architecture: { id: 'microservices', services: 3, ...deployment } } },
+    pinned: {
+      Microservices: {
+        own: ['architecture'],
+        architecture: { id: 'microservices', services: 3, ...deployment },
+      },
+    },
     winner: 'Microservices',
     view: {
       main: 'environment',
@@ -138,7 +143,12 @@ export const failureExamples: Example[] = defineExamples([
       faults: [{ id: 'byzantine', behaviour: 'lying', who: 'last', turning: 0.02 }],
     },
     label: 'Talking',
-    pinned: { Voting: { architecture: { id: 'independent', turnSeconds: 1, voting: MAJORITY_VOTE } } },
+    pinned: {
+      Voting: {
+        own: ['architecture'],
+        architecture: { id: 'independent', turnSeconds: 1, voting: MAJORITY_VOTE },
+      },
+    },
     winner: 'Voting',
     view: {
       main: 'network',
@@ -187,7 +197,9 @@ export const failureExamples: Example[] = defineExamples([
       faults: [{ id: 'crash', each: true, betweenSeconds: 10, lastsSeconds: 4 }],
     },
     label: 'Team',
-    pinned: { 'Single agent': { agents: 1, architecture: { id: 'single', ...effort } } },
+    pinned: {
+      'Single agent': { own: ['architecture'], agents: 1, architecture: { id: 'single', ...effort } },
+    },
     view: {
       main: 'stage',
       charts: [SOLVED, 'environment.tokens'],

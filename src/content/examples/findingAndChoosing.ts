@@ -89,7 +89,12 @@ export const findingAndChoosingExamples = defineExamples([
       architecture: { ...vote, strategy: 'checker', sameAnswers: true, ...detection, testAlarms: 0.2 },
     },
     label: 'Checker',
-    pinned: { Vote: { architecture: { ...vote, ...detection } } },
+    pinned: {
+      Vote: {
+        own: ['architecture.strategy', 'architecture.testAlarms', 'architecture.sameAnswers'],
+        architecture: { ...vote, ...detection },
+      },
+    },
     view: { ...attemptView, controls: ['agents', CATCHES, 'environment.preset'] },
   },
 ]);

@@ -110,7 +110,10 @@ export const gossipExamples: Example[] = defineExamples([
       protocol: { id: 'gossip', mode: 'push', fanout: 2 },
       environment: oneRumour,
     },
-    pinned: { '1,000 agents': { agents: 1000 }, '100 agents': { agents: 100 } },
+    pinned: {
+      '1,000 agents': { own: ['agents'], agents: 1000 },
+      '100 agents': { own: ['agents'], agents: 100 },
+    },
     view: {
       main: 'environment',
       panel: 'Who knows',
@@ -177,7 +180,12 @@ export const gossipExamples: Example[] = defineExamples([
       environment: { ...oneRumour, witnesses: 0.03 },
     },
     label: '3 contacts per case (R₀ = 3)',
-    pinned: { 'Half the contacts (R₀ = 1.5)': { protocol: { ...outbreak, contactRate: 0.375 } } },
+    pinned: {
+      'Half the contacts (R₀ = 1.5)': {
+        own: ['protocol.contactRate'],
+        protocol: { ...outbreak, contactRate: 0.375 },
+      },
+    },
     view: {
       main: 'environment',
       charts: ['protocol.infective'],
@@ -235,7 +243,7 @@ export const gossipExamples: Example[] = defineExamples([
       'Flooding every link': 'Every update crosses every link, and arrives many times',
     },
     label: 'Plumtree',
-    pinned: { 'Flooding every link': { protocol: { id: 'flooding' } } },
+    pinned: { 'Flooding every link': { own: ['protocol'], protocol: { id: 'flooding' } } },
     view: {
       charts: ['world.redundant', 'world.bytes'],
       scaling: { from: 28, to: 224 },

@@ -105,7 +105,7 @@ export const gossipAndBroadcastExamples = defineExamples([
       environment: { id: 'facts', limit: 1, bytes: 1000 },
     },
     label: 'Gossip',
-    pinned: { Broadcast: { protocol: { id: 'broadcast' } } },
+    pinned: { Broadcast: { own: ['protocol'], protocol: { id: 'broadcast' } } },
     view: {
       main: 'network',
       colour: 'news',

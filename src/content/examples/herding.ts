@@ -104,7 +104,9 @@ export const herdingExamples = defineExamples([
       environment: analysts,
     },
     label: 'Forecasts in sequence',
-    pinned: { 'Independent forecasts': { environment: { ...analysts, order: 'at-once' } } },
+    pinned: {
+      'Independent forecasts': { own: ['environment.order'], environment: { ...analysts, order: 'at-once' } },
+    },
     winner: 'Independent forecasts',
     runNotes: {
       'Forecasts in sequence': 'The last forecast decides',

@@ -119,7 +119,7 @@ export const hotServiceExamples = defineExamples([
       architecture: { id: 'microservices', services: 3, ...machines },
     },
     label: 'Microservices',
-    pinned: { Monolith: { architecture: { id: 'monolith', ...machines } } },
+    pinned: { Monolith: { own: ['architecture'], architecture: { id: 'monolith', ...machines } } },
     view: {
       main: 'environment',
       panel: 'Memory',

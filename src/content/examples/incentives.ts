@@ -41,7 +41,10 @@ export const incentiveExamples: Example[] = defineExamples([
     },
     label: 'Shared reward',
     pinned: {
-      'Own reward': { architecture: { ...paidTeam, incentive: 'difference' } },
+      'Own reward': {
+        own: ['architecture.incentive'],
+        architecture: { ...paidTeam, incentive: 'difference' },
+      },
     },
     winner: 'Own reward',
     view: {

@@ -58,7 +58,12 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'hospital, emergency department, priority queue, medicine',
     scenario: { agents: 8, network: { id: 'constant', meanSeconds: 10 }, environment: triage },
     label: 'Most urgent first',
-    pinned: { 'First come, first served': { environment: { ...triage, order: OLDEST_FIRST } } },
+    pinned: {
+      'First come, first served': {
+        own: ['environment.order'],
+        environment: { ...triage, order: OLDEST_FIRST },
+      },
+    },
     view: {
       main: 'environment',
       panel: 'Waiting room',
@@ -99,7 +104,9 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'banking, payments, fraud detection, review queue',
     scenario: { agents: 4, environment: fraudReview },
     label: 'Highest expected loss first',
-    pinned: { 'Oldest first': { environment: { ...fraudReview, order: OLDEST_FIRST } } },
+    pinned: {
+      'Oldest first': { own: ['environment.order'], environment: { ...fraudReview, order: OLDEST_FIRST } },
+    },
     view: {
       main: 'environment',
       charts: ['environment.losses'],
@@ -141,7 +148,9 @@ export const industryExamples: Example[] = defineExamples([
     keywords: 'content moderation, recommender system, recommendation, social media, streaming',
     scenario: { agents: 4, environment: moderation },
     label: 'Most harmful first',
-    pinned: { 'Oldest first': { environment: { ...moderation, order: OLDEST_FIRST } } },
+    pinned: {
+      'Oldest first': { own: ['environment.order'], environment: { ...moderation, order: OLDEST_FIRST } },
+    },
     view: {
       main: 'environment',
       charts: ['environment.bad-views', 'environment.removed-bad'],

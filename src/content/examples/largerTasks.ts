@@ -129,7 +129,7 @@ export const largerTasksExamples = defineExamples([
       },
     },
     label: 'Fixed chain',
-    pinned: { 'Growing chain': { environment: tasks } },
+    pinned: { 'Growing chain': { own: ['environment.chainSteps'], environment: tasks } },
     view: {
       main: 'environment',
       panel: 'Task in progress',

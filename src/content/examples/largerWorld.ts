@@ -123,7 +123,7 @@ export const largerWorldExamples: Example[] = defineExamples([
       },
     },
     label: '16 × 16 grid',
-    pinned: { '4 × 4 grid': { environment: { ...room, side: 4 } } },
+    pinned: { '4 × 4 grid': { own: ['environment.side'], environment: { ...room, side: 4 } } },
     view: {
       main: 'environment',
       panel: 'Learned route',

@@ -122,8 +122,8 @@ export const learningExamples: Example[] = defineExamples([
     },
     label: 'Joint value (QMIX)',
     pinned: {
-      'Summed values (VDN)': { learner: { id: 'vdn', ...teamLearning } },
-      'Separate values (IQL)': { learner: { id: 'q-learning', ...teamLearning } },
+      'Summed values (VDN)': { own: ['learner'], learner: { id: 'vdn', ...teamLearning } },
+      'Separate values (IQL)': { own: ['learner'], learner: { id: 'q-learning', ...teamLearning } },
     },
     view: {
       main: 'environment',
@@ -186,7 +186,7 @@ export const learningExamples: Example[] = defineExamples([
       'Even data': 'Each client holds a random share',
     },
     label: 'Uneven data',
-    pinned: { 'Even data': { environment: { ...clientData, split: 'alike' } } },
+    pinned: { 'Even data': { own: ['environment.split'], environment: { ...clientData, split: 'alike' } } },
     winner: 'Even data',
     summaryView: {},
     view: {
@@ -254,7 +254,7 @@ export const learningExamples: Example[] = defineExamples([
       'Mean of the updates': 'One extreme update can drag the average along',
     },
     label: 'Median of the updates',
-    pinned: { 'Mean of the updates': { learner: poisonedFedAvg } },
+    pinned: { 'Mean of the updates': { own: ['learner.merging'], learner: poisonedFedAvg } },
     view: {
       main: 'environment',
       panel: 'Pull of the poison',

@@ -73,7 +73,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       learner: { id: 'sarsa', ...cliffLearning },
     },
     label: 'SARSA: allows for exploring',
-    pinned: { 'Q-learning: assumes best moves': { learner: { id: 'q-learning', ...cliffLearning } } },
+    pinned: {
+      'Q-learning: assumes best moves': { own: ['learner'], learner: { id: 'q-learning', ...cliffLearning } },
+    },
     view: {
       main: 'environment',
       panel: 'Learned route',
@@ -142,9 +144,9 @@ export const classicLearningExamples: Example[] = defineExamples([
     label: 'ε-greedy',
     winner: 'Thompson',
     pinned: {
-      Greedy: { learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
-      UCB1: { learner: { id: 'ucb1', ...banditSteps } },
-      Thompson: { learner: { id: 'thompson', ...banditSteps } },
+      Greedy: { own: ['learner.epsilon'], learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
+      UCB1: { own: ['learner'], learner: { id: 'ucb1', ...banditSteps } },
+      Thompson: { own: ['learner'], learner: { id: 'thompson', ...banditSteps } },
     },
     view: {
       main: 'environment',
@@ -203,7 +205,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       learner: { id: 'imitation', roundSeconds: 0.1 },
     },
     label: 'Ten rounds',
-    pinned: { 'One round': { environment: { ...dilemma, matchRounds: 1 } } },
+    pinned: {
+      'One round': { own: ['environment.matchRounds'], environment: { ...dilemma, matchRounds: 1 } },
+    },
     view: {
       main: 'environment',
       charts: ['learner.cooperation', 'learner.defectors'],
@@ -257,7 +261,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       learner: { ...hunting, shares: 'sensation' },
     },
     label: 'Sharing sightings',
-    pinned: { 'No communication': { learner: hunting } },
+    pinned: { 'No communication': { own: ['learner.shares'], learner: hunting } },
     summaryView: { panel: 'A typical hunt' },
     view: {
       main: 'environment',

@@ -112,7 +112,9 @@ export const majorityVoteExamples: Example[] = defineExamples([
       architecture: { ...voters, correlation: 0.25 },
     },
     label: 'Vote',
-    pinned: { 'Single answer': { architecture: { ...voters, correlation: 1 } } },
+    pinned: {
+      'Single answer': { own: ['architecture.correlation'], architecture: { ...voters, correlation: 1 } },
+    },
     view: {
       main: 'environment',
       panel: 'Votes',

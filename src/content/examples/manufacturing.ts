@@ -124,7 +124,7 @@ export const manufacturingExamples = defineExamples([
       faults: [{ id: 'crash', each: true, betweenSeconds: 24 * HOUR, lastsSeconds: 600 }],
     },
     label: 'Local rule',
-    pinned: { 'Central plan': { environment: { ...jobShop, rule: 'plan' } } },
+    pinned: { 'Central plan': { own: ['environment.rule'], environment: { ...jobShop, rule: 'plan' } } },
     winner: 'Central plan',
     view: {
       main: 'environment',

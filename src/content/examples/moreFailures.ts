@@ -78,7 +78,10 @@ export const moreFailuresExamples: Example[] = defineExamples([
     },
     label: 'All needed',
     pinned: {
-      'Majority needed': { protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 } },
+      'Majority needed': {
+        own: ['protocol'],
+        protocol: { id: 'multi-paxos', leaderAtStart: 0, heartbeatSeconds: 0.1 },
+      },
     },
     winner: 'Majority needed',
     view: {

@@ -78,7 +78,7 @@ export const recommenderExamples = defineExamples([
       learner: { ...learner, shares: 'experience' },
     },
     label: 'Sharing clicks',
-    pinned: { Alone: { learner } },
+    pinned: { Alone: { own: ['learner.shares'], learner } },
     view: {
       main: 'environment',
       panel: 'Recommended shows',

@@ -59,7 +59,12 @@ export const replicationExamples: Example[] = defineExamples([
       environment: { id: 'facts', updates: false },
     },
     label: 'Write to 2, read from 2',
-    pinned: { 'Write to 3, read from 3': { protocol: { ...quorum, write: 3, read: 3 } } },
+    pinned: {
+      'Write to 3, read from 3': {
+        own: ['protocol.write', 'protocol.read'],
+        protocol: { ...quorum, write: 3, read: 3 },
+      },
+    },
     winner: 'Write to 3, read from 3',
     summaryView: {},
     view: {
@@ -114,7 +119,12 @@ export const replicationExamples: Example[] = defineExamples([
       'One total: last writer wins': 'Totals overwrite each other, even within a side',
     },
     label: 'G-Counter: one count per replica',
-    pinned: { 'One total: last writer wins': { protocol: { ...counter, kind: 'lww-counter' } } },
+    pinned: {
+      'One total: last writer wins': {
+        own: ['protocol.kind'],
+        protocol: { ...counter, kind: 'lww-counter' },
+      },
+    },
     view: {
       main: 'environment',
       panel: 'Updates',

@@ -140,7 +140,12 @@ export const retryStormExamples: Example[] = defineExamples([
       architecture: retrying,
     },
     label: 'No retry budget',
-    pinned: { 'Retry budget of 10%': { architecture: { ...retrying, retryBudget: 0.1 } } },
+    pinned: {
+      'Retry budget of 10%': {
+        own: ['architecture.retryBudget'],
+        architecture: { ...retrying, retryBudget: 0.1 },
+      },
+    },
     winner: 'Retry budget of 10%',
     view: {
       main: 'environment',

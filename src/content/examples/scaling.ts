@@ -91,8 +91,14 @@ export const scalingExamples: Example[] = defineExamples([
     },
     label: 'Lock and updates',
     pinned: {
-      'Nothing shared': { architecture: { ...monolith, lockShare: 0, coherency: 0 } },
-      'Shared lock': { architecture: { ...monolith, lockShare: 0.1, coherency: 0 } },
+      'Nothing shared': {
+        own: ['architecture.lockShare', 'architecture.coherency'],
+        architecture: { ...monolith, lockShare: 0, coherency: 0 },
+      },
+      'Shared lock': {
+        own: ['architecture.coherency'],
+        architecture: { ...monolith, lockShare: 0.1, coherency: 0 },
+      },
     },
     winner: 'Nothing shared',
     view: {

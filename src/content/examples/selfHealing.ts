@@ -111,7 +111,7 @@ export const selfHealingExamples: Example[] = defineExamples([
       remedies: [{ id: 'heal', noticeSeconds: 3, searchHops: 2 }],
     },
     label: 'Self-healing',
-    pinned: { 'No healing': { remedies: [] } },
+    pinned: { 'No healing': { own: ['remedies.heal'], remedies: [] } },
     view: {
       charts: [CONNECTED],
       scaling: { measure: CONNECTED, against: ATTACKED },

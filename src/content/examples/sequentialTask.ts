@@ -106,6 +106,7 @@ export const sequentialTaskExamples = defineExamples([
     label: 'Team',
     pinned: {
       'Single agent': {
+        own: ['architecture', 'architecture.tries'],
         ...singleAgent,
         architecture: { ...singleAgent.architecture, ...oneLoss },
       },

@@ -90,7 +90,9 @@ export const sharedLearningExamples = defineExamples([
       learner: { id: 'coop-ucb', deviation: 0.03 },
     },
     label: 'Sharing',
-    pinned: { 'No communication': { topology: { id: 'gnp', by: 'probability', probability: 0 } } },
+    pinned: {
+      'No communication': { own: ['topology'], topology: { id: 'gnp', by: 'probability', probability: 0 } },
+    },
     view: {
       main: 'environment',
       panel: 'Agents on each arm',

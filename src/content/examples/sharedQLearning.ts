@@ -103,7 +103,7 @@ export const sharedQLearningExamples = defineExamples([
       learner: { ...qLearning, shares: 'episode' },
     },
     label: 'Sharing',
-    pinned: { 'No sharing': { learner: qLearning } },
+    pinned: { 'No sharing': { own: ['learner.shares'], learner: qLearning } },
     view: {
       main: 'environment',
       panel: 'Learned route',

@@ -84,7 +84,7 @@ export const smallWorldExamples = defineExamples([
       environment: { id: 'facts', meanSeconds: 0.01, limit: 1 },
     },
     label: 'Small world',
-    pinned: { 'No shortcuts': { topology: { id: 'ring', eachSide: 2 } } },
+    pinned: { 'No shortcuts': { own: ['topology'], topology: { id: 'ring', eachSide: 2 } } },
     view: {
       charts: [COVERAGE],
       scaling: { measure: 'time', axes: 'linear', seeds: 12 },

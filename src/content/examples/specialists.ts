@@ -102,7 +102,12 @@ export const specialistExamples = defineExamples([
       },
     },
     label: 'Specialists',
-    pinned: { Generalists: { population: generalists } },
+    pinned: {
+      Generalists: {
+        own: ['population.own', 'population.foreign', 'population.generalists'],
+        population: generalists,
+      },
+    },
     view: {
       main: 'stage',
       scaling: { seeds: 24, axes: 'linear' },

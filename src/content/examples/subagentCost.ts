@@ -142,8 +142,12 @@ export const subagentCostExamples = defineExamples([
     },
     label: 'Subagents',
     pinned: {
-      'One agent': { agents: 1, architecture: { id: 'single', ...calls } },
-      Compacting: { agents: 1, architecture: { id: 'single', ...calls, compactAfter: 100 } },
+      'One agent': { own: ['architecture'], agents: 1, architecture: { id: 'single', ...calls } },
+      Compacting: {
+        own: ['architecture', 'architecture.compactAfter'],
+        agents: 1,
+        architecture: { id: 'single', ...calls, compactAfter: 100 },
+      },
     },
     winner: 'Compacting',
     view: {

@@ -102,8 +102,13 @@ export const talkExamples = defineExamples([
     },
     label: 'Hub',
     pinned: {
-      'All-to-all': { topology: { id: 'complete' }, protocol: { id: 'broadcast' } },
+      'All-to-all': {
+        own: ['topology', 'protocol.hubSeconds'],
+        topology: { id: 'complete' },
+        protocol: { id: 'broadcast' },
+      },
       Gossip: {
+        own: ['topology', 'protocol'],
         topology: { id: 'complete' },
         protocol: { id: 'gossip', mode: 'push-pull', stopsWhenDone: true },
       },

@@ -83,11 +83,11 @@ export const teamDesignExamples = defineExamples([
     labels: { [OVERLOOK]: 'Parts overlooked' },
     figures: ['environment.tokens'],
     runNotes: {
-      Centralized: 'one check, by the orchestrator',
+      'architecture.centralized': 'one check, by the orchestrator',
       'Single agent': 'one pass; a second would miss less',
-      Independent: 'no check',
-      Decentralized: 'peers debate, and may copy errors',
-      Hybrid: 'two checks, by peers and the orchestrator',
+      'architecture.independent': 'no check',
+      'architecture.decentralized': 'peers debate, and may copy errors',
+      'architecture.hybrid': 'two checks, by peers and the orchestrator',
     },
     presets: { label: 'Task', options: teamTasks.map(({ label, set }) => ({ label, set })) },
     measuredTeams: true,
@@ -113,7 +113,7 @@ export const teamDesignExamples = defineExamples([
       environment: { id: 'tasks', arrivals: 'one', steps: 6, difficulty: 0.516, parallelShare: 1, tools: 5 },
     },
     label: 'Team',
-    pinned: { 'Single agent': singleAgent },
+    pinned: { 'Single agent': { own: ['architecture', 'architecture.tries'], ...singleAgent } },
     view: {
       ...teamView,
       // The panes need several hundred tasks to show the small gaps that some kinds of task have.

@@ -109,7 +109,7 @@ export const teamRewardExamples = defineExamples([
       population: { id: 'alike', concern: 1 },
     },
     label: 'One team score',
-    pinned: { 'Own score': { population: { id: 'alike', concern: 0 } } },
+    pinned: { 'Own score': { own: ['population.concern'], population: { id: 'alike', concern: 0 } } },
     winner: 'Own score',
     view: {
       main: 'environment',

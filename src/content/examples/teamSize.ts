@@ -66,8 +66,12 @@ export const teamSizeExamples: Example[] = defineExamples([
     },
     label: 'Decentralized',
     pinned: {
-      Centralized: { architecture: { id: 'centralized', ...effort } },
-      'Single agent': { agents: 1, architecture: { id: 'single', ...effort, tries: 'all' } },
+      Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...effort } },
+      'Single agent': {
+        own: ['architecture', 'architecture.tries'],
+        agents: 1,
+        architecture: { id: 'single', ...effort, tries: 'all' },
+      },
     },
     view: {
       main: 'stage',

@@ -123,6 +123,7 @@ export const stragglerExamples = defineExamples([
     label: 'Synchronous training',
     pinned: {
       'Asynchronous training': {
+        own: ['learner.pace', 'learner.rate'],
         learner: { ...parameterServer, pace: 'asynchronous', rate: RATES.asynchronous },
       },
     },

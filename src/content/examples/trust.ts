@@ -133,7 +133,9 @@ export const trustExamples = defineExamples([
     },
     label: 'Quarantine',
     // It keeps the scores, and never acts on them.
-    pinned: { 'No quarantine': { remedies: [{ id: 'quarantine', most: 0 }] } },
+    pinned: {
+      'No quarantine': { own: ['remedies.quarantine.most'], remedies: [{ id: 'quarantine', most: 0 }] },
+    },
     view: {
       main: 'environment',
       panel: 'Trust',

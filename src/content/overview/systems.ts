@@ -1,3 +1,4 @@
+import { compareRuns } from '../schema/compareRuns.ts';
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import type { DisplaySettings } from '../schema/display.ts';
@@ -293,10 +294,12 @@ export function comparisonAt(system: OverviewSystem, agents: number): Playground
   if (!remedied || !system.remedy) return documentAt(system, agents);
   const { before, after } = system.remedy.runLabels;
   const document = documentAt(remedied, agents);
+  const own = Object.keys(system.remedy.settings).map((key) => `architecture.${key}`);
   return {
     ...document,
     view: { ...document.view, ...system.remedy.view, main: 'compare' },
-    label: after,
-    pinned: [{ label: before, linked: true, scenario: scenarioAt(system, agents), commands: [] }],
+    ...compareRuns({ scenario: document.scenario, commands: [], label: after }, [
+      { label: before, linked: true, scenario: scenarioAt(system, agents), commands: [], own },
+    ]),
   };
 }

@@ -10,7 +10,8 @@ import {
 } from '../../content/questions/architecture/comparison.ts';
 import { benchmarks, type TaskProfile } from '../../content/questions/architecture/paper.ts';
 import { architectureEntry } from '../../content/questions/customPages.ts';
-import type { PlaygroundDocument } from '../../content/schema/document.ts';
+import { compareRuns } from '../../content/schema/compareRuns.ts';
+import type { PinnedRun, PlaygroundDocument } from '../../content/schema/document.ts';
 import { type FieldRule, oneOf } from './fields.ts';
 import { splitFragment } from './fragment.ts';
 import { parseValue } from './valueText.ts';
@@ -82,12 +83,14 @@ export function architectureDocument(
   baseline: BaselineId = 'single',
 ): PlaygroundDocument {
   const other = design === baseline ? 'centralized' : baseline;
+  const runOf = (id: DesignId | BaselineId): PinnedRun => ({
+    scenario: designScenario(profile, id),
+    commands: [],
+    label: designLabels[id],
+  });
   const isIndependent = design === 'independent';
   return {
-    scenario: designScenario(profile, design),
-    commands: [],
-    label: designLabels[design],
-    pinned: [{ scenario: designScenario(profile, other), commands: [], label: designLabels[other] }],
+    ...compareRuns(runOf(design), [{ ...runOf(other), own: [] }]),
     view: {
       main: 'environment',
       colour: 'lastResult',

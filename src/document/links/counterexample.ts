@@ -1,4 +1,5 @@
 import type { CheckSettings, Counterexample } from '../../programs/check.ts';
+import { compareRuns } from '../../content/schema/compareRuns.ts';
 import type { PlaygroundDocument, ViewSettings } from '../../content/schema/document.ts';
 
 /** Leaves room on the timeline after the violation. */
@@ -13,12 +14,11 @@ export function counterexampleDocument(
   const { baseline } = check;
   const { agent: _agent, pauseAt: _pauseAt, ...kept } = view;
   const duration = Number(Math.max(1, TIMELINE_MARGIN * time).toPrecision(2));
+  const pinned = baseline
+    ? [{ label: 'Baseline', scenario: { ...scenario, learner: baseline.learner }, commands, own: [] }]
+    : [];
   return {
-    scenario,
-    commands,
-    pinned: baseline
-      ? [{ label: 'Baseline', scenario: { ...scenario, learner: baseline.learner }, commands }]
-      : [],
+    ...compareRuns({ scenario, commands }, pinned),
     view: { ...kept, time, duration },
   };
 }

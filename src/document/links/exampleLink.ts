@@ -74,9 +74,10 @@ export const originalOf = (document: PlaygroundDocument): PlaygroundDocument | u
  * Names a version of an example by what it simulates, compares and checks. How it is shown is left out. Links store the
  * result, so the form of what is hashed must not change.
  */
-export function versionOf({ label, scenario, commands, pinned, view }: PlaygroundDocument): string {
-  const runs = pinned.map(({ hasFirstColour: _colour, ...run }) => run);
-  return hashForKey(JSON.stringify([label, scenario, commands, runs, view.check]));
+export function versionOf(document: PlaygroundDocument): string {
+  const { pinned, view } = document;
+  const runs = pinned.map(({ label, linked, scenario, commands }) => ({ label, linked, scenario, commands }));
+  return hashForKey(JSON.stringify([document.label, document.scenario, document.commands, runs, view.check]));
 }
 
 /** A document that names an example and has no display settings gets the example's. */

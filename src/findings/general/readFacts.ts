@@ -189,7 +189,7 @@ export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]
   const designs = dropGlosses(ordered.map((curve) => readDesign(setup, curve, at)));
   const designAt = (run?: number): Design | undefined =>
     designs.find((_, i) => ordered[i].variant.index === run);
-  const selected = designAt(locateSelected(setup.catalog, setup.document));
+  const selected = designAt(locateSelected(setup.document));
   return {
     topic: topicOf(setup),
     rules: rulesOf(setup),

@@ -1,5 +1,6 @@
 /** What a visitor does with compared runs after the first click, on the real controller and engine. */
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { withRunIds } from '../../../src/document/links/migrations/runIds.ts';
 import { chooseModule, chooseOwnModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import { closingCommand } from '../../../src/app/playground/playback/schedule/store/items.ts';
@@ -142,13 +143,13 @@ it('selects a run of a document that stores no ids, also after an edit', async (
   const { controller, move } = await openExample('gossip');
   await controller.open({ ...controller.state.document, example: undefined });
   selectRun(controller, 1);
-  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+  expect(locateSelected(controller.state.document)).toBe(1);
   await move('agents', 16);
-  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+  expect(locateSelected(controller.state.document)).toBe(1);
 });
 
 describe('a click on a name', () => {
-  const readSelected = ({ state }: PlaygroundController) => locateSelected(catalog, state.document);
+  const readSelected = ({ state }: PlaygroundController) => locateSelected(state.document);
 
   it('selects any run, also the first, and a second click selects none', async () => {
     const { controller } = await openExample('gossip');
@@ -210,7 +211,7 @@ describe('the Try of a reason’s test', () => {
     toggleSelected(controller, 1);
     await tryTest(controller, [{ path: 'network.bandwidth', value: 0 }]);
     expect(readAll('network.bandwidth')).toEqual([0, 0, limit]);
-    expect(locateSelected(catalog, controller.state.document)).toBe(1);
+    expect(locateSelected(controller.state.document)).toBe(1);
     controller.moveInHistory('undo');
     await settle();
     expect(readAll('network.bandwidth')).toEqual([limit, limit, limit]);
@@ -259,7 +260,7 @@ it('keeps the design that an embed’s author has selected', async () => {
   onTestFinished(() => controller.close());
   const { document } = findExample('gossip');
   await controller.open({ ...document, view: { ...document.view, selected: 'Broadcast' } });
-  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+  expect(locateSelected(controller.state.document)).toBe(1);
 });
 
 it('brings a rival back on the topology that has replaced the first one', async () => {
@@ -282,12 +283,13 @@ it('leaves a design unlinked after a tick is taken back', async () => {
 describe('a typed name', () => {
   it('stays when a slider moves, and keeps the run’s note', async () => {
     const { controller, move } = await openExample('sequential-task');
-    const note = runNotesOf(catalog, controller.state.document)['Single agent'];
+    const note = runNotesOf(catalog, controller.state.document)[1];
     renameRun(controller, 0, 'Team of 4');
     renameRun(controller, 1, 'Solo');
     await move('agents', 6);
     expect(runLabels(catalog, controller.state.document)).toEqual(['Team of 4', 'Solo']);
-    expect(runNotesOf(catalog, controller.state.document)).toEqual({ Solo: note });
+    expect(runNotesOf(catalog, controller.state.document)[1]).toBe(note);
+    expect(note).toContain('no handoffs');
   });
 
   it.each(examples.filter(({ document }) => document.pinned.length > 0))(
@@ -307,7 +309,7 @@ describe('a typed name', () => {
     const { document } = findExample('hot-service');
     const [rival] = document.pinned;
     const label = `${document.scenario.agents} of mine`;
-    const stored = { ...document, pinned: [{ ...rival, label, design: rival.label }] };
+    const stored = withRunIds({ ...document, pinned: [{ ...rival, label, own: undefined }] });
     expect(lineupOf(catalog, stored).answer).toBeDefined();
     expect(runLabels(catalog, tweak(stored, 'agents', 20))[1]).toBe(label);
   });

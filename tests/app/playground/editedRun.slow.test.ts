@@ -39,7 +39,7 @@ it('Try leaves it selected, if it shares the setting', async () => {
   const { controller } = await openExample('gossip');
   selectRun(controller, 1);
   await tryAction(controller, findExample('gossip').action!);
-  expect(locateSelected(catalog, controller.state.document)).toBe(1);
+  expect(locateSelected(controller.state.document)).toBe(1);
 });
 
 it('a switch shows and sets what that run has for itself', async () => {

@@ -3,7 +3,7 @@ import headlines from '../../../src/content/examples/headlines.json';
 import { examples } from '../../../src/content/examples/index.ts';
 import { judgeCurves, rulesOf, simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { findColourPlaces } from '../../../src/document/colourPlaces.ts';
-import { findTealRun, placeOfColour } from '../../../src/document/runColour.ts';
+import { placeOfColour } from '../../../src/document/runColour.ts';
 import { readCurves } from '../../../src/node/generate/exampleCurves.ts';
 import { catalog, findExample } from '../../app/playground/tweaks.ts';
 import { openCard } from './shipped.ts';
@@ -34,5 +34,7 @@ it('the design that a shipped headline marks as the better one is teal', () => {
     return run < 0 ? [] : { id, run };
   });
   expect(marked.length).toBeGreaterThan(0);
-  expect(marked.filter(({ id, run }) => run !== findTealRun(findExample(id).document))).toEqual([]);
+  expect(
+    marked.filter(({ id, run }) => run !== findColourPlaces(catalog, findExample(id).document).indexOf(0)),
+  ).toEqual([]);
 });

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { runNotesOf } from '../../../src/document/lineup.ts';
 import {
   exampleOf,
   omitDefaultDisplay,
@@ -25,7 +26,7 @@ describe('a link of release 0.7', () => {
     expect(runLabels(catalog, open('specialists'))).toEqual(['Specialists', 'Generalists']));
 
   it('has the notes of its own runs', () => {
-    expect(open('finding-and-choosing').display?.runNotes?.Checker).toBe('an answer that passes wins');
+    expect(runNotesOf(catalog, open('finding-and-choosing'))[0]).toBe('an answer that passes wins');
     expect(open('retry-storm').display?.runNotes).toBeUndefined();
   });
 

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { parseCommand } from '../../../src/document/links/commands.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { withRunIds } from '../../../src/document/links/migrations/runIds.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadJson, loadLink, loadText } from '../../../src/document/links/load.ts';
 import { packJson, unpackJson } from '../../../src/document/links/packedJson.ts';
@@ -20,14 +21,14 @@ const commands: Command[] = [
   { time: 2, do: 'partition', groups: [0, 0, 0, 0, 1, 1, 1, 1] },
   { time: 4, do: 'heal' },
 ];
-const document: PlaygroundDocument = {
+const document: PlaygroundDocument = withRunIds({
   scenario: { ...gossip, title: 'Größe 群 🐦' },
   commands,
   pinned: [
     { label: 'Larger', linked: true, scenario: { ...gossip, agents: 20, seed: 9 }, commands: [commands[1]] },
   ],
   view: { main: 'charts', charts: ['world.sent'], logScale: true },
-};
+});
 const link = encodeLink(document);
 
 describe('the current format', () => {

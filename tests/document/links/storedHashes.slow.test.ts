@@ -28,7 +28,10 @@ function describeLessonFile(path: string) {
   const { lesson, named } = loadLesson(readJson(path), { keepsView: true });
   const keysOf = (version: Lesson) =>
     [version, toStudentCopy(version)].map((copy) => formerProgressKey(packLesson(copy))).join(', ');
-  const versions = named?.versions.toReversed() ?? [lesson];
+  // An edition that lacks one of the examples has the present one in its place. No progress was stored under that.
+  const existed = ({ steps }: Lesson) =>
+    steps.every((step, i) => step !== lesson.steps[i] || step === named?.written.steps[i]);
+  const versions = named?.versions.filter(existed).toReversed() ?? [lesson];
   return versions.map((version) => `${hashesOf(version)}; ${keysOf(version)}`);
 }
 

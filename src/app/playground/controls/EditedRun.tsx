@@ -1,6 +1,5 @@
 /** The settings that the selected run has for itself. */
 import type { ReactNode } from 'react';
-import { identify } from '../../../document/identity.ts';
 import { owns } from '../../../document/ownSettings.ts';
 import { modulesOf, parametersOf } from '../../../document/parameters.ts';
 import { leadingControls } from '../../../document/presentation.ts';
@@ -18,7 +17,7 @@ const MAX_OWN_CONTROLS = 2;
 function listOwnParameters(state: PlaygroundState, run: number, main: readonly string[]): RunParameter[] {
   const { catalog } = state;
   const document = state.draft ?? state.document;
-  const design = identify(catalog, document).pinned[run - 1];
+  const design = document.pinned[run - 1];
   const modules = modulesOf(catalog, settingsOfRun(state, run));
   const paths = [
     ...modules.flatMap(parametersOf).flatMap(({ path }) => (owns(design, path) ? path : [])),

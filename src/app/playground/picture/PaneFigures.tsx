@@ -5,14 +5,7 @@ import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
-import {
-  useCharts,
-  useNotesByLabel,
-  useOptionalSession,
-  usePlayground,
-  useRunLabels,
-  useSession,
-} from '../context.ts';
+import { useCharts, useRunNotes, useOptionalSession, usePlayground, useSession } from '../context.ts';
 import { useHeadlineMetric } from '../headline/useHeadlineMetric.ts';
 import { useScores } from '../headline/useScores.ts';
 import { useSnapshot } from '../headline/useSnapshot.ts';
@@ -53,15 +46,9 @@ export function useHeaders(): (run: number) => PaneFigure | undefined {
   };
 }
 
-/** By run: how the example says that it works. */
-export function useRunNotes(): (string | undefined)[] {
-  const runNotes = useNotesByLabel();
-  return useRunLabels().map((label) => (Object.hasOwn(runNotes, label) ? runNotes[label] : undefined));
-}
-
 /** By run. Notes that contrast the designs state the rule that decides. One on a single design stays in its tooltip. */
-export function useRules(): (string | undefined)[] {
-  const runNotes = useNotesByLabel();
+export function useRules(): readonly (string | undefined)[] {
+  const { runNotes = {} } = usePlayground('document').display ?? {};
   const notes = useRunNotes();
   return Object.keys(runNotes).length > 1 ? notes : [];
 }

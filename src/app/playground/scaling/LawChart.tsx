@@ -65,8 +65,6 @@ interface LawChartProps
   selected?: { curve: number; n: number };
   /** Only for a chart that shows values. */
   landmarks?: readonly Landmark[];
-  /** By a curve's label, a few words to write under it in place of its law. */
-  notes?: Readonly<Record<string, string>>;
   stack?: Stack;
   caption: string;
   /** `n` is absent if the curve's label was clicked. */
@@ -127,11 +125,9 @@ function listPredictions(laws: readonly ChartSeries[], axes: Axes, highest: numb
 }
 
 /** The law that all curves share, or else each curve's label with its own law or note. */
-function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): string {
+function nameLaws({ curves, subject, hidesLaws }: LawChartProps): string {
   const lawOf = (curve: ColouredCurve) => (hidesLaws ? undefined : describeLaw(curve, subject).at(0));
-  const names = curves.map((curve) =>
-    Object.hasOwn(notes, curve.label) ? notes[curve.label] : lawOf(curve),
-  );
+  const names = curves.map((curve) => curve.note ?? lawOf(curve));
   if (names.every((name) => name === names[0])) return names[0] ?? '';
   return names.flatMap((name, i) => (name === undefined ? [] : `${curves[i].label}: ${name}`)).join(' · ');
 }
@@ -142,17 +138,7 @@ function nameLaws({ curves, subject, notes = {}, hidesLaws }: LawChartProps): st
  */
 export function LawChart(props: LawChartProps): ReactNode {
   const { curves, x, subject, unit, axes, show, markers, selected, caption, onSelect } = props;
-  const {
-    landmarks = [],
-    notes = {},
-    dots = [],
-    layers = [],
-    earlier,
-    setting,
-    named,
-    scrub,
-    holdsAxis,
-  } = props;
+  const { landmarks = [], dots = [], layers = [], earlier, setting, named, scrub, holdsAxis } = props;
   const isPlainRate = props.kind === 'rate' && show === 'value' && !isLogY(axes);
   const means = curves.map(({ points }) => ({ y: points.map(({ mean }) => mean) }));
   const values = {
@@ -166,7 +152,7 @@ export function LawChart(props: LawChartProps): ReactNode {
   const measured = curves.map((curve) => {
     const series = pointSeries(curve, props);
     const { n, mean } = curve.points[curve.points.length - 1];
-    const own = Object.hasOwn(notes, curve.label) ? [notes[curve.label]] : (series.notes ?? []);
+    const own = curve.note ? [curve.note] : (series.notes ?? []);
     const end = `${formatRoughly(mean, unit)} at ${subject.formatSize(n)}`;
     return { ...series, notes: limit && mean > limit ? [end, ...own] : own };
   });

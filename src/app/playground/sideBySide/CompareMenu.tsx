@@ -40,7 +40,7 @@ export function CompareItems({ main }: { main: ViewName }): ReactNode {
   const controller = useController();
   const document = usePlayground('document');
   const { pinned, view } = document;
-  const selected = locateSelected(usePlayground('catalog'), document) ?? 0;
+  const selected = locateSelected(document) ?? 0;
   const isSideBySide = main === 'compare' && !(view.alone && selected > 0);
   return (
     <>

@@ -18,7 +18,7 @@ import { useRunCanvas } from '../../views/drawing/useRunCanvas.ts';
 import {
   useCaption,
   useController,
-  useNotesByLabel,
+  useRunNotes,
   usePlayground,
   useRunLabels,
   useSession,
@@ -39,7 +39,7 @@ function useComparison(): () => RunRows {
   const charts = chartsOf(usePlayground('catalog'), document).slice(0, MAX_COLUMNS);
   const labels = useRunLabels();
   const live = useLiveRuns([...labels.keys()]);
-  const runNotes = useNotesByLabel();
+  const runNotes = useRunNotes();
   return () => {
     const { time } = clock;
     // `pace` converts seconds of playback to simulated ones.
@@ -48,7 +48,7 @@ function useComparison(): () => RunRows {
     const runs = sources.map((source, index) => ({
       label: labels[index],
       remark: source.remark,
-      note: Object.hasOwn(runNotes, labels[index]) ? runNotes[labels[index]] : undefined,
+      note: runNotes[index],
       data: source.data,
       edges: source.data ? recentTraffic(source.data, time, trafficSeconds) : [],
     }));

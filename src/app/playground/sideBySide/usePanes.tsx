@@ -36,7 +36,7 @@ export function usePanes(editable: boolean): {
   const fixed = proposed.slice(0, -1);
   // The first pane is always the current run's.
   const options = fixed.length === 0 ? proposed : [...labels.keys()].filter((run) => !fixed.includes(run));
-  const selected = locateSelected(catalog, document) ?? 0;
+  const selected = locateSelected(document) ?? 0;
   const last = options.find((run) => run === (choice ?? selected)) ?? proposed[fixed.length];
   const showsAll = choice === ALL && proposed.length < all.length;
   const together = showsAll ? all : [...fixed, last];

@@ -33,8 +33,7 @@ function CurveWhy({ scaling }: { scaling: Scaling }): ReactNode {
   const mechanism = useMemo(() => {
     if (!isReady) return undefined;
     const current =
-      curves.find(({ variant }) => variant.index === (locateSelected(setup.catalog, setup.document) ?? 0)) ??
-      curves[0];
+      curves.find(({ variant }) => variant.index === (locateSelected(setup.document) ?? 0)) ?? curves[0];
     const chosen = withLaw(setup, current, { predicts: false });
     return { scaling: setup, curves, chosen, evidence: explainFinding(setup, curves) };
   }, [setup, curves, isReady]);

@@ -1,6 +1,5 @@
 import type { Page } from 'playwright';
 import { applySettings } from '../../../document/presentation.ts';
-import { findTealRun } from '../../../document/runColour.ts';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { timeAfter } from '../../../document/links/pacing.ts';
@@ -55,7 +54,7 @@ function frameDocument({ document, action = {} }: Example, framing: Framing): Pl
     main === 'scaling' || compared === 'rows' || (compared === 'stage' && !framing.isAlone);
   const scenario = framing.isTried ? applySettings(document.scenario, action) : document.scenario;
   // Without the teal run, the first would take its colour.
-  if (!showsAllRuns && findTealRun(document) > 0)
+  if (!showsAllRuns && document.pinned.some(({ colour }) => colour === 0))
     return { ...document, scenario, view: { ...view, main: compared, compared: undefined } };
   return { ...document, scenario, pinned: showsAllRuns ? document.pinned : [], view };
 }

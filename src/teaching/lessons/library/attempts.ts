@@ -43,7 +43,7 @@ export const attempts: BuiltInLesson = {
         ...fromExample('finding-and-choosing', {
           changes: { agents: 64, architecture: { id: 'sampling', strategy: 'checker', sameAnswers: true } },
           label: 'Checker',
-          pinned: { Vote: { architecture: { strategy: 'vote' } } },
+          pinned: { Vote: { own: ['architecture.strategy'], architecture: { strategy: 'vote' } } },
           views,
           view,
           controls: ['architecture.testCatches'],

@@ -1,3 +1,4 @@
+import { compareRuns } from '../../../content/schema/compareRuns.ts';
 import type { DisplaySettings } from '../../../content/schema/display.ts';
 import type {
   PinnedRun,
@@ -18,8 +19,8 @@ interface Variation {
   changes?: Changes;
   commands?: readonly Command[];
   label?: string;
-  /** Replaces the example's pinned runs, by label. Without it they are kept only if the scenario is unchanged. */
-  pinned?: Record<string, Changes>;
+  /** Replaces the example's pinned runs, by label, each with the settings that define it. Without it they are kept only if the scenario is unchanged. */
+  pinned?: Record<string, Changes & { own: readonly string[] }>;
   /** Keeps the example's pinned runs in spite of `changes`, which they get too. */
   keepsPinned?: boolean;
   /** Which of `pinned` takes the first colour. Default: the one that has it in the example. */
@@ -41,18 +42,23 @@ function withChanges(base: Scenario, changes: Changes): Scenario {
   return { ...base, ...changes, ...Object.fromEntries(merged) };
 }
 
-const toPinnedRuns = (
-  base: Scenario,
-  changesByLabel: Variation['pinned'] = {},
-  winner?: string,
-): PinnedRun[] =>
-  Object.entries(changesByLabel).map(([label, changes]) => ({
+const toPinnedRuns = (base: Scenario, changesByLabel: Variation['pinned'] = {}): PinnedRun[] =>
+  Object.entries(changesByLabel).map(([label, { own, ...changes }]) => ({
     label,
     linked: true,
-    ...(label === winner && { hasFirstColour: true }),
     scenario: withChanges(base, changes),
     commands: [],
+    own,
   }));
+
+/** The example's notes, under the ids that its runs have in a step. */
+function moveNotes(
+  notes: Readonly<Record<string, string>>,
+  runs: readonly PinnedRun[],
+): Record<string, string> {
+  const idOf = (key: string): string => runs.find(({ label }) => label === key)?.design ?? key;
+  return Object.fromEntries(Object.entries(notes).map(([key, note]) => [idOf(key), note]));
+}
 
 /**
  * A step keeps the example's picture and tally. It has its own slider limits and timing, unless it offers the example's
@@ -68,8 +74,8 @@ function displayOfStep(
   return (tally ?? drawing) ? { tally, drawing } : undefined;
 }
 
-/** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
-export function fromExample(id: string, variation: Variation): Stage {
+/** A run that has the label of one of the `designs` stands for that design, and one without a label for the first. */
+function buildStage(id: string, variation: Variation, designs: readonly PinnedRun[]): Stage {
   const example = examples.find((candidate) => candidate.id === id);
   if (!example) throw new RangeError(`example: "${id}"; expected the id of a Playground example`);
   const { changes, commands = [], views, controls, actions = false } = variation;
@@ -79,8 +85,8 @@ export function fromExample(id: string, variation: Variation): Stage {
   const kept = changes
     ? document.pinned.map((run) => ({ ...run, scenario: withChanges(run.scenario, changes) }))
     : document.pinned;
-  const { winner = document.pinned.find((run) => run.hasFirstColour)?.label } = variation;
-  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned, winner);
+  const { winner = document.pinned.find((run) => run.colour === 0)?.label } = variation;
+  const pinned = keepsPinned ? kept : toPinnedRuns(scenario, variation.pinned);
   const label = variation.label ?? (keepsPinned ? document.label : undefined);
   // A step chooses its own starting point, and its text describes a single seed.
   const { start: _start, seeds: _seeds, window: _window, ...inherited } = document.view;
@@ -90,20 +96,43 @@ export function fromExample(id: string, variation: Variation): Stage {
   const compared = views.includes('compare') ? inherited.compared : undefined;
   const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
   const display = displayOfStep(document, controls);
-  return { playground: { label, scenario, commands, pinned, view, display }, views, controls, actions };
+  const [first, ...rivals] = [{ label, scenario, commands }, ...pinned].map((run: PinnedRun) => {
+    const design = run.label === undefined ? designs.at(0) : designs.find((one) => one.label === run.label);
+    return {
+      ...run,
+      design: design?.design,
+      own: [...new Set([...(design?.own ?? []), ...(run.own ?? [])])],
+    };
+  });
+  const runs = compareRuns(first, rivals, 1 + rivals.findIndex((run) => run.label === winner));
+  const notes = display?.runNotes && { runNotes: moveNotes(display.runNotes, [runs, ...runs.pinned]) };
+  return {
+    playground: { ...runs, view, display: display && { ...display, ...notes } },
+    views,
+    controls,
+    actions,
+  };
 }
+
+/** What a step of a built-in lesson runs and shows, as a variation of a Playground example. */
+export const fromExample = (id: string, variation: Variation): Stage => buildStage(id, variation, []);
 
 /** A tour's step, which offers only its action. Whoever leaves the tour there gets the example's text and controls. */
 export function playableExample(
   id: string,
   { display: own, ...variation }: Omit<Variation, 'controls'> & { display?: DisplaySettings },
 ): Stage {
-  const { view, display: inherited } = examples.find((candidate) => candidate.id === id)?.document ?? {};
+  const original = examples.find((candidate) => candidate.id === id)?.document;
+  const { view, display: inherited, pinned = [] } = original ?? {};
   const display = own ? { ...inherited, ...own } : inherited;
-  const stage = fromExample(id, {
-    ...variation,
-    controls: [],
-    view: { controls: view?.controls, ...variation.view },
-  });
+  const stage = buildStage(
+    id,
+    {
+      ...variation,
+      controls: [],
+      view: { controls: view?.controls, ...variation.view },
+    },
+    original && pinned.length > 0 ? [original, ...pinned] : [],
+  );
   return { ...stage, playground: stage.playground && { ...stage.playground, example: id, display } };
 }

@@ -20,7 +20,10 @@ export const gossip: BuiltInLesson = {
         text: 'Once a second, each informed agent tells one random peer: the “Fanout” is 1. A rumour reaches 20 agents in 6 to 10 seconds. Here are 200.',
         ...fromExample('scale-free-gossip', {
           changes: randomPeers,
-          pinned: { '20 agents': { agents: 20 }, '2,000 agents': { agents: 2000 } },
+          pinned: {
+            '20 agents': { own: ['agents'], agents: 20 },
+            '2,000 agents': { own: ['agents'], agents: 2000 },
+          },
           label: '200 agents',
           views,
           controls: ['protocol.fanout'],
@@ -43,7 +46,7 @@ export const gossip: BuiltInLesson = {
         ...fromExample('scale-free-gossip', {
           changes: { ...randomPeers, network: { loss: 0.5 } },
           label: '50% loss',
-          pinned: { 'No loss': { network: { loss: 0 } } },
+          pinned: { 'No loss': { own: ['network.loss'], network: { loss: 0 } } },
           views,
           controls: ['network.loss'],
           view: { ...view, pace: 2, duration: 36 },

@@ -18,6 +18,7 @@ export const serverAndPeers = (fault: Choice) => ({
   label: 'Peers',
   pinned: {
     'Central server': {
+      own: ['learner', 'topology', 'learner.rate', 'learner.attack'],
       topology: { id: 'star' },
       learner: { id: 'parameter-server', rate: 0.05, localSteps: 1, stepSeconds: 0.75 },
     },

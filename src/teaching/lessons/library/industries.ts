@@ -67,7 +67,9 @@ export const industries: BuiltInLesson = {
             faults: [],
           },
           label: 'Shortest operation',
-          pinned: { 'Most work left': { environment: { rule: 'most-work-left' } } },
+          pinned: {
+            'Most work left': { own: ['environment.rule'], environment: { rule: 'most-work-left' } },
+          },
           views,
           controls: ['agents', 'environment.rule'],
           view: {
@@ -102,7 +104,7 @@ export const industries: BuiltInLesson = {
         ...fromExample('entertainment', {
           changes: { agents: 1, ...oldestFirst },
           label: 'Oldest first',
-          pinned: { 'Most harmful first': { environment: { order: 'reach' } } },
+          pinned: { 'Most harmful first': { own: ['environment.order'], environment: { order: 'reach' } } },
           views: [...views, 'compare'],
           controls: ['agents', 'environment.order'],
           view: {

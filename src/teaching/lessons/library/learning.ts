@@ -45,7 +45,7 @@ export const learning: BuiltInLesson = {
         ...fromExample('shared-q-learning', {
           changes: sharingTables,
           label: 'Sharing',
-          pinned: { 'No sharing': { learner: qLearning } },
+          pinned: { 'No sharing': { own: ['learner.shares'], learner: qLearning } },
           views: ['compare', 'environment', 'network', 'charts'],
           controls: ['agents'],
           view: { charts: ['environment.episodes'], xAxis: undefined, pace: 10, duration: 200 },

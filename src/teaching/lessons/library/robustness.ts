@@ -4,7 +4,7 @@ import { fromExample } from './fromExample.ts';
 
 const voteViews = ['environment', 'stage', 'charts'] as const;
 const voteView = { charts: ['environment.stepsRight', 'environment.tokens'], duration: 3000, window: 0 };
-const single = { 'Single agent': { agents: 1 } };
+const single = { 'Single agent': { own: ['agents'], agents: 1 } };
 /** Tasks of mixed difficulty, on which one agent is right about half of the time. */
 const mixedTasks = { environment: { ...taskStream, steps: 3 }, population: undefined };
 /** Wrong answers that mostly differ, so that the right one can win without a majority. */
@@ -82,7 +82,7 @@ export const robustness: BuiltInLesson = {
             remedies: [{ id: 'parity', parts: 4, spares: 5, gapSeconds: 0.04 }],
           },
           label: 'Erasure coding',
-          pinned: { 'No error correction': { remedies: [] } },
+          pinned: { 'No error correction': { own: ['remedies.parity'], remedies: [] } },
           views: ['compare', 'network', 'charts'],
           controls: ['network.loss'],
           view: { charts: ['environment.complete'], pace: 4, duration: 80 },
@@ -131,7 +131,7 @@ export const robustness: BuiltInLesson = {
         ...fromExample('self-healing', {
           changes: { network: { meanSeconds: 0.1 }, remedies: [{ id: 'heal', noticeSeconds: 3 }] },
           label: 'Self-healing',
-          pinned: { 'No healing': { remedies: [] } },
+          pinned: { 'No healing': { own: ['remedies.heal'], remedies: [] } },
           views: ['compare', 'network', 'charts'],
           controls: ['remedies.0.noticeSeconds'],
           view: { time: 3 },

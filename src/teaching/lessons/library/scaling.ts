@@ -43,7 +43,7 @@ export const scaling: BuiltInLesson = {
         ...fromExample('how-far', {
           changes: lockOnly,
           label: 'Shared lock',
-          pinned: { 'Nothing shared': nothingShared },
+          pinned: { 'Nothing shared': { own: ['architecture.lockShare'], ...nothingShared } },
           views,
           view,
           controls: ['agents', 'architecture.lockShare'],
@@ -65,7 +65,7 @@ export const scaling: BuiltInLesson = {
         ...fromExample('how-far', {
           changes: lockAndUpdates,
           label: 'Lock and updates',
-          pinned: { 'Shared lock': lockOnly },
+          pinned: { 'Shared lock': { own: ['architecture.coherency'], ...lockOnly } },
           winner: 'Shared lock',
           views,
           view,

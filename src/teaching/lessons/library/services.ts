@@ -115,7 +115,7 @@ export const services: BuiltInLesson = {
         ...fromExample('retry-storm', {
           changes: unprotected,
           label: '3 retries',
-          pinned: { 'No retries': { architecture: { retries: 0 } } },
+          pinned: { 'No retries': { own: ['architecture.retries'], architecture: { retries: 0 } } },
           winner: 'No retries',
           views,
           controls: ['environment.spikeFactor'],

@@ -26,7 +26,7 @@ export const teams: BuiltInLesson = {
         ...fromExample('team-designs', {
           changes: { seed: 1, environment: divisibleTask },
           label: 'Team',
-          pinned: { 'Single agent': singleAgent },
+          pinned: { 'Single agent': { own: ['architecture', 'architecture.tries'], ...singleAgent } },
           views: comparisonViews,
           controls: ['architecture.overlook'],
           view: comparison,
@@ -61,7 +61,7 @@ export const teams: BuiltInLesson = {
             environment: { difficulty: 0.45, spread: 0.45 },
           },
           label: 'Team',
-          pinned: { 'Single agent': singleAgent },
+          pinned: { 'Single agent': { own: ['architecture', 'architecture.tries'], ...singleAgent } },
           views: comparisonViews,
           controls: ['architecture.stateLoss', 'architecture.dividesChains'],
           view: { ...comparison, charts: ['environment.allRight'] },

@@ -141,7 +141,7 @@ const steps: readonly Step[] = [
     text: 'Each round, whoever knows the news tells two others. Reaching 10,000 agents takes only about twice as long as 100. Now lose half the messages.',
     ...playableExample('large-gossip', {
       label: '10,000 agents',
-      pinned: { '100 agents': { agents: 100 } },
+      pinned: { '100 agents': { own: ['agents'], agents: 100 } },
       views: ['compare'],
       view: { pace: 7, duration: 60 },
       display: { labels: { 'environment.allKnow': 'Time until all know' } },
@@ -189,7 +189,12 @@ const steps: readonly Step[] = [
       // Only value tables are sent at an interval.
       changes: { learner: { shares: 'policy', shareEvery: 20 } },
       label: 'Sharing',
-      pinned: { 'No sharing': { learner: { ...qLearning, shareEvery: 1 } } },
+      pinned: {
+        'No sharing': {
+          own: ['learner.shares', 'learner.shareEvery'],
+          learner: { ...qLearning, shareEvery: 1 },
+        },
+      },
       views: compared,
       view: {
         charts: ['environment.episodes'],

@@ -37,8 +37,8 @@ export const trust: BuiltInLesson = {
           changes: busyTeam('skill'),
           label: 'By skill',
           pinned: {
-            'First free': { architecture: { giving: 'turn' } },
-            Generalists: { population: { generalists: 1 } },
+            'First free': { own: ['architecture.giving'], architecture: { giving: 'turn' } },
+            Generalists: { own: ['population.generalists'], population: { generalists: 1 } },
           },
           views: ['compare', 'stage', 'environment', 'network', 'charts'],
           controls: ['population.foreign'],
@@ -62,8 +62,8 @@ export const trust: BuiltInLesson = {
           changes: busyTeam('learned'),
           label: 'Skills unknown',
           pinned: {
-            'Skills known': { architecture: { giving: 'skill' } },
-            'First free': { architecture: { giving: 'turn' } },
+            'Skills known': { own: ['architecture.giving'], architecture: { giving: 'skill' } },
+            'First free': { own: ['architecture.giving'], architecture: { giving: 'turn' } },
           },
           views: ['charts', 'stage', 'environment', 'network'],
           controls: ['architecture.giving'],

@@ -209,7 +209,9 @@ const steps: readonly Step[] = [
       {
         changes: { agents: 16, architecture: { ...servers, lockShare: 0 } },
         label: 'Nothing shared',
-        pinned: { 'Shared lock': { architecture: { ...servers, lockShare: 0.1 } } },
+        pinned: {
+          'Shared lock': { own: ['architecture.coherency'], architecture: { ...servers, lockShare: 0.1 } },
+        },
         views: compared,
         view: { start: 3, window: 0, pace: 0.04 },
       },
@@ -342,7 +344,7 @@ const steps: readonly Step[] = [
       // Single runs of 48 differ widely. This seed's is the first that comes close to their mean.
       changes: { agents: 8, seed: 2, faults: faults.with(0, occasionalSlowness) },
       label: 'Wait for each other',
-      pinned: { 'Don’t wait': { learner: { waits: false } } },
+      pinned: { 'Don’t wait': { own: ['learner.waits'], learner: { waits: false } } },
       winner: 'Don’t wait',
       view: { duration: SLOWNESS_SECONDS },
     }),

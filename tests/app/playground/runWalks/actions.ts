@@ -134,7 +134,7 @@ async function toggle(walk: Walk, isTick: boolean): Promise<void> {
 
 async function select(walk: Walk, show: typeof selectRun): Promise<void> {
   const { controller, screen } = walk;
-  const edited = locateEdited(catalog, walk.document);
+  const edited = locateEdited(walk.document);
   const run = pickRun(walk, ({ isKept }, position) => !isKept && position !== edited);
   if (run === undefined) return;
   const curve = await describeCurve(walk);

@@ -4,7 +4,6 @@ import { readControl, type RunParameter } from '../../../../src/app/playground/s
 import { findColourPlaces } from '../../../../src/document/colourPlaces.ts';
 import { isKeptRun, runsOf } from '../../../../src/document/designs.ts';
 import { scenarioDifferences } from '../../../../src/document/differences.ts';
-import { identify } from '../../../../src/document/identity.ts';
 import { lineupOf } from '../../../../src/document/lineup.ts';
 import { reachesOneRun } from '../../../../src/document/options.ts';
 import { withLiveValues } from '../../../../src/document/parameters.ts';
@@ -33,7 +32,7 @@ export function readScreen({ state, clock }: PlaygroundController): Screen {
   const { document } = state;
   const { labels, answer } = lineupOf(catalog, document);
   const colours = findColourPlaces(catalog, document);
-  const runs = runsOf(identify(catalog, document)).map(({ design, option, scenario, commands }, run) => ({
+  const runs = runsOf(document).map(({ design, option, scenario, commands }, run) => ({
     // The ticks of another list may reuse the ids of those that they replace.
     id: option === undefined ? design : `${design} ${document.comparison?.path} ${option}`,
     label: labels[run],

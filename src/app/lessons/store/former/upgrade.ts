@@ -2,6 +2,7 @@
  * The door for lessons of releases up to 0.14, which had no ids: their drafts, progress and result files. Everything
  * that passes it names its lesson, steps, questions and tasks as the present release does.
  */
+import { toFormerForm } from '../../../../document/links/formerForm.ts';
 import { packJson, unpackJson } from '../../../../document/links/packedJson.ts';
 import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { isObject } from '../../../../engine/contract/values.ts';
@@ -27,10 +28,13 @@ import type { StepWork } from '../work.ts';
 /** The revision of the models that stored keys were hashed with, whatever the present one. */
 const KEY_REVISION = 2;
 
-/** Steps gain their example's display settings when an older lesson is opened, which must not change its key. */
-const withoutDisplay = (lesson: object): object =>
+/** Steps gain their runs' ids and their example's display settings on opening, which must not change a lesson's key. */
+const withoutAdditions = (lesson: object): object =>
   JSON.parse(
-    JSON.stringify(lesson, (key, value) => (key === 'display' && isObject(value) ? undefined : value)),
+    JSON.stringify(lesson, (key, value) => {
+      if (key === 'playground') return toFormerForm(value);
+      return key === 'display' && isObject(value) ? undefined : value;
+    }),
   );
 
 /** The key under which a lesson's progress was stored. `id` must be valid. */
@@ -39,7 +43,7 @@ export function formerProgressKey(id: string): string {
   const json = unpackJson(id.slice(PACKED_PREFIX.length));
   const isLater = isObject(json) && Number(json.models) > KEY_REVISION;
   return hashLessonText(
-    isLater ? PACKED_PREFIX + packJson({ ...withoutDisplay(json), models: KEY_REVISION }) : id,
+    isLater ? PACKED_PREFIX + packJson({ ...withoutAdditions(json), models: KEY_REVISION }) : id,
   );
 }
 

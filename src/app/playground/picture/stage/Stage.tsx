@@ -9,7 +9,7 @@ import {
   useCaption,
   useCharts,
   useController,
-  useNotesByLabel,
+  useRunNotes,
   usePlayground,
   useRunLabels,
 } from '../../context.ts';
@@ -50,7 +50,7 @@ export function Stage({ panes, shown, editable, toolbarTarget }: StageProps): Re
   const metrics = headlineMetric ? [...new Set([headlineMetric, ...charts])] : charts;
   const hidesRiver = !useShows('river');
   const { measured } = useSource();
-  const runNotes = useNotesByLabel();
+  const runNotes = useRunNotes();
   const deciding = document.display?.figures ?? [];
   const scores = useScores();
   // Without a curve, as in many lessons, nothing else on the page says what a team costs.
@@ -71,8 +71,7 @@ export function Stage({ panes, shown, editable, toolbarTarget }: StageProps): Re
     const agents = session?.data.n ?? scenario.agents;
     const isStaged = hasStage(catalog, scenario);
     const designName = comparesDesigns && design && !name.includes(design.label) ? design.label : '';
-    const noted = [name, designName].find((key) => Object.hasOwn(runNotes, key));
-    const note = [designName, noted && runNotes[noted]].filter(Boolean).join('; ') || undefined;
+    const note = [designName, runNotes[run]].filter(Boolean).join('; ') || undefined;
     return {
       run,
       note,

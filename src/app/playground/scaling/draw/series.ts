@@ -64,6 +64,8 @@ export interface CurveStyle {
 export interface ColouredCurve extends ScalingCurve {
   colour: Colour;
   isDotted?: boolean;
+  /** A few words to write under its label, in place of its law. */
+  note?: string;
   /** A simulation at a larger size, which the law was not fitted to. */
   tested?: CurvePoint;
   /** Says beside the curve why it has no law, for data that was given in order to find one. */

@@ -3,7 +3,6 @@ import type { Wording } from '../../../../content/examples/finding.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { withOwnValues } from '../../../../document/ownEdits.ts';
 import { withLiveValues } from '../../../../document/parameters.ts';
-import { withSeedsOf } from '../../../../document/seeds.ts';
 import { canChange, type Change, withChanges } from '../../../../findings/compare/reasons/gap.ts';
 import type { Reason } from '../../../../findings/compare/reasons/reason.ts';
 import { prefersReducedMotion } from '../../../common/store/motion.ts';
@@ -49,11 +48,12 @@ export function tryTest(controller: PlaygroundController, changes: readonly Chan
     return { ...document, pinned: withOwnValues(catalog, document, index + 1, values) };
   }
   const adapt = (revised: PlaygroundDocument): PlaygroundDocument =>
-    withSeedsOf(controller.state.document, [...revised.pinned.keys()].reduce(changeOwnSettings, revised));
+    [...revised.pinned.keys()].reduce(changeOwnSettings, revised);
   return controller.edit((edit) =>
     edit.restart(withChanges(catalog, acceptedSettings(controller.state), changes), {
       play: !prefersReducedMotion(),
       adapt,
+      keepsSeeds: true,
     }),
   );
 }
