@@ -2,6 +2,7 @@ import { ChevronDown, X } from 'lucide-react';
 import { type ReactNode, useLayoutEffect, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { useShallow } from 'zustand/react/shallow';
+import { degree, minHubDegree } from '../../../engine/contract/graph.ts';
 import { defaultWindow } from '../../../findings/runs/trailingWindow.ts';
 import { focusMainView } from '../../common/focus.ts';
 import { formatTime } from '../../common/format.ts';
@@ -66,12 +67,15 @@ function valueAxis({ value, isRecent }: AgentReading): ChartAxis {
   return isShare(value) ? { label, unit: '%', include: [100] } : { label };
 }
 
-function describePeriod({ value, isRecent, seconds }: AgentReading, horizon: number): string {
-  if (!isRecent) return 'count' in value ? 'since start' : 'now';
-  const period = `last ${formatTime(seconds, horizon)}`;
+function describePeriod({ value, isRecent, isSinceStart, seconds }: AgentReading, horizon: number): string {
+  if (!isRecent) return 'count' in value ? 'total since start' : 'now';
+  const period = isSinceStart ? 'since start' : `last ${formatTime(seconds, horizon)}`;
   if ('count' in value) return `per second, ${period}`;
-  return isShare(value) ? `% of the ${period}` : `mean of the ${period}`;
+  return `${isShare(value) ? '% of the time' : 'mean'}, ${period}`;
 }
+
+const lacksMessages = ({ value, runs }: AgentReading): boolean =>
+  'count' in value && runs.every(({ values }) => values.every((count) => count === 0));
 
 /** The chart Each agent, for the runs in the picture. */
 export function EachAgent(): ReactNode {
@@ -109,12 +113,14 @@ export function EachAgent(): ReactNode {
     <EachAgentChart
       axis={valueAxis(reading)}
       period={describePeriod(reading, horizon)}
-      groups={reading.runs.map(({ run, session }, i) => ({
+      emptyNote={lacksMessages(reading) ? 'No messages in this period' : undefined}
+      groups={reading.runs.map(({ run, session: { data } }, i) => ({
         run,
         label: labels[run] ?? '',
         colour: runColour(run),
         ranking: rankings[i],
-        nameAgent: (agent) => session.data.agentName(agent),
+        nameAgent: (agent) => data.agentName(agent),
+        isHub: (agent) => degree(data.graph, agent) >= minHubDegree(data.graph),
       }))}
       selected={selection?.kind === 'agent' ? { run: selection.run ?? 0, agent: selection.agent } : undefined}
       onSelect={({ run, agent }) => controller.select({ kind: 'agent', agent, ...(run > 0 && { run }) })}

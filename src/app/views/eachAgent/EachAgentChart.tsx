@@ -11,7 +11,7 @@ import { pointerPosition, usePlotSize } from '../drawing/usePlotSize.ts';
 import { type ExportableFigure, exportSize } from '../export/draw/figure.ts';
 import { FigureFrame, type FigureProps } from '../figure/FigureFrame.tsx';
 import { barsTable, describeBars, describePlace, formatValue, nameBar } from './draw/describe.ts';
-import { drawBars } from './draw/draw.ts';
+import { barsLegend, drawBars } from './draw/draw.ts';
 import {
   type AgentGroup,
   agentOf,
@@ -33,6 +33,8 @@ interface EachAgentChartProps extends FigureProps {
   axis: ChartAxis;
   /** How to read the values, such as "per second, last 5 s". */
   period: string;
+  /** Says why there are no bars to see. */
+  emptyNote?: string;
   selected?: RunAgent;
   onSelect(agent: RunAgent): void;
   /** While true, as during a drag, the axis does not narrow. */
@@ -104,7 +106,7 @@ export function EachAgentChart(props: EachAgentChartProps): ReactNode {
       title: `${NAME}: ${axis.label}, ${period}`,
       caption: '',
       palette,
-      legend: [],
+      legend: barsLegend(exported, palette),
       size: room,
       draw: (surface) =>
         drawBars(surface, palette, exported, { selected: findBar(exported, props.selected) }),
@@ -147,6 +149,7 @@ export function EachAgentChart(props: EachAgentChartProps): ReactNode {
           onClick={onClick}
         />
       </PlotControl>
+      {props.emptyNote && <p className="viz-empty-note">{props.emptyNote}</p>}
       {hovered && (
         <PlotTooltip at={tipOf(layout, hovered)} size={size}>
           <TooltipLines lines={describeBar(hovered)} />

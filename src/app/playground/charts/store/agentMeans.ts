@@ -3,6 +3,10 @@ import type { MessageCount } from '../../../../engine/contract/session.ts';
 import type { LiveData } from '../../../session/liveData.ts';
 import type { ChannelValue } from './agentValues.ts';
 
+/** The messages per agent that make a steady rate. */
+const MIN_MESSAGES = 4;
+const SURPLUS = 1.5;
+
 const findChannel = ({ recording }: LiveData, { channel }: ChannelValue): number =>
   recording.channels.findIndex(({ id }) => id === channel);
 
@@ -44,6 +48,23 @@ export function readMeans(data: LiveData, value: ChannelValue, from: number): Fl
     holdUntil(agent, time);
     return knownSeconds[agent] > 0 ? integrals[agent] / knownSeconds[agent] : present;
   });
+}
+
+/** The messages that an agent has in a period, at the run's mean rate so far. Infinity if the run has none to wait for. */
+const expectMessages = ({ recording: { messages }, n, time }: LiveData, seconds: number): number =>
+  messages.count === 0 ? Infinity : (messages.count / n) * (seconds / time);
+
+/**
+ * The period for rates of messages: `shortest`, doubled until it holds enough of them in every run. Otherwise the bars
+ * would jump with every round. Given the period so far, it needs a clear surplus to halve it again.
+ */
+export function choosePeriod(runs: readonly LiveData[], shortest: number, before = shortest): number {
+  const holds = (seconds: number, wanted: number): boolean =>
+    runs.every((data) => seconds >= data.time || expectMessages(data, seconds) >= wanted);
+  let seconds = before;
+  while (!holds(seconds, MIN_MESSAGES)) seconds *= 2;
+  while (seconds > shortest && holds(seconds / 2, SURPLUS * MIN_MESSAGES)) seconds /= 2;
+  return seconds;
 }
 
 /** Whether the page has every message since `from`. A busy run records a sample, and keeps only its latest rows. */

@@ -1,8 +1,9 @@
 /** Draws Each agent, on screen and in exports. `drawBars`, at the end, is the entry point. */
-import { area, curveStepAfter, range } from 'd3';
+import { area, curveStepAfter, descending, range } from 'd3';
 import { formatCount } from '../../../common/format.ts';
 import { drawYAxis } from '../../charts/draw/draw.ts';
-import { LabelPlacer, numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
+import { LabelPlacer, listShorterForms, numberIfCut, writeWithin } from '../../drawing/draw/labels.ts';
+import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { circle, segment, symbol } from '../../drawing/draw/shapes.ts';
 import {
@@ -13,8 +14,17 @@ import {
   type TextStyle,
 } from '../../drawing/draw/surface.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
-import { formatValue, nameBar, nameExtreme } from './describe.ts';
-import { type Bar, type BarsLayout, heightOf, LABEL_ROW, type Panel, tipOf } from './layout.ts';
+import { formatValue, isLevel, nameBar, nameExtreme } from './describe.ts';
+import {
+  type Bar,
+  type BarsLayout,
+  heightOf,
+  LABEL_ROW,
+  NAME_FONT,
+  NAME_LINE,
+  type Panel,
+  tipOf,
+} from './layout.ts';
 
 /** The share of a bar's room that it fills. */
 const BAR_SHARE = 0.78;
@@ -22,7 +32,10 @@ const MIN_BAR_WIDTH = 2;
 /** Even a value of 0 has this much of a bar, so that every agent can be seen. */
 const MIN_BAR_HEIGHT = 1;
 const AREA_TINT = 0.4;
-const DOT_RADIUS = 3.5;
+const DOT_RADIUS = 3;
+const RING_RADIUS = 3.5;
+/** A larger graph has too many hubs to ring. */
+const MAX_AGENTS_WITH_RINGS = 600;
 /** From the plot's lower edge to the middle of the labels under it. */
 const FOOT_ROW = 16;
 
@@ -68,10 +81,10 @@ function drawArea(surface: Surface, palette: Palette, layout: BarsLayout, panel:
     surface.path({ fill: colour }, (path) => circle(path, top.x, top.y, DOT_RADIUS));
 }
 
-/** The longest text that fits: the name and the value, the name, or its number. */
+/** The longest text that fits: the name with the value, the name, its number, or else the name cut short. */
 function fitName(name: string, value: string, width: number, style: TextStyle): string {
-  const whole = `${name}: ${value}`;
-  return textWidth(whole, style) <= width ? whole : truncate(numberIfCut(name, width), width, style);
+  const forms = [`${name}: ${value}`, ...listShorterForms(name), numberIfCut(name, width)];
+  return forms.find((form) => textWidth(form, style) <= width) ?? truncate(name, width, style);
 }
 
 /** Names the selected agent and the extremes. Labels that are placed earlier take precedence. */
@@ -84,23 +97,45 @@ function drawLabels(
 ): void {
   const { box, ranking } = panel;
   const foot = box.y + box.height + FOOT_ROW;
-  function write(bar: Bar, name: string, y: number, style: TextStyle): void {
+  function write(bar: Bar, name: string, y: number, bold = false): void {
+    const style = { fill: palette.ink, bold };
     const text = fitName(name, formatValue(layout, bar), box.width, style);
     const width = textWidth(text, style);
     labels.place(text, clamp(tipOf(layout, bar).x - width / 2, box.x, box.x + box.width - width), y, style);
   }
   const highest = { panel, rank: 0 };
   const lowest = { panel, rank: ranking.sorted.length - 1 };
-  const aboveBars = Math.min(tipOf(layout, highest).y, heightOf(layout, 0)) - LABEL_ROW / 2 - 3;
-  write(highest, nameExtreme(highest), aboveBars, { fill: palette.ink });
-  const isNamedAbove = selected?.rank === 0 && ranking.countTied(0) === 1;
-  if (selected && !isNamedAbove) write(selected, nameBar(selected), foot, { fill: palette.ink, bold: true });
-  if (ranking.sorted[lowest.rank] < ranking.sorted[0])
-    write(lowest, nameExtreme(lowest), foot, { fill: palette.ink });
+  const highestName = nameExtreme(layout, highest);
+  const isSelectedAbove = selected !== undefined && nameBar(selected) === highestName;
+  const aboveBars = Math.min(tipOf(layout, highest).y, heightOf(layout, 0)) - LABEL_ROW / 2 - 4;
+  write(highest, highestName, aboveBars, isSelectedAbove);
+  if (selected && !isSelectedAbove) write(selected, nameBar(selected), foot, true);
+  if (!isLevel(layout, panel)) write(lowest, nameExtreme(layout, lowest), foot);
   if (layout.panels.length === 1)
     labels.place(`${formatCount(ranking.sorted.length, 'agent')}, sorted`, box.x, foot, {
       fill: palette.soft,
     });
+}
+
+const listRinged = (panel: Panel): number[] =>
+  panel.ranking.values.length > MAX_AGENTS_WITH_RINGS
+    ? []
+    : range(panel.ranking.values.length).filter((agent) => panel.isHub(agent));
+
+/** For exports. On screen, a hub's label and tooltip explain its ring. */
+export const barsLegend = ({ panels }: BarsLayout, palette: Palette): LegendItem[] =>
+  panels.flatMap(listRinged).length > 0 ? [{ label: 'Hub', mark: 'outline', colour: palette.ink }] : [];
+
+/** Hubs have a ring, as in the network. */
+function ringHubs(surface: Surface, palette: Palette, layout: BarsLayout, panel: Panel): void {
+  const ranks = listRinged(panel).map((agent) => panel.ranking.rankOf(agent));
+  // Where rings overlap, the higher one lies on top.
+  for (const rank of ranks.filter((one) => one >= 0).toSorted(descending)) {
+    const { x, y } = tipOf(layout, { panel, rank });
+    surface.path({ fill: palette.paper, stroke: palette.ink, width: 1.5 }, (path) =>
+      circle(path, x, y, RING_RADIUS),
+    );
+  }
 }
 
 /** The selected bar has a pointer under the axis too, because it may be too low to see, or in a run that is black. */
@@ -129,8 +164,8 @@ export function drawBars(surface: Surface, palette: Palette, layout: BarsLayout,
     const fill = resolveColour(palette, panel.colour);
     const zero = heightOf(layout, 0);
     surface.path({ stroke: palette.muted }, (path) => segment(path, box.x, zero, box.x + box.width, zero));
-    if (panels.length > 1)
-      writeWithin(surface, box.width, panel.label, box.x, LABEL_ROW / 2, { fill, bold: true });
+    for (const [i, line] of panel.nameLines.entries())
+      writeWithin(surface, box.width, line, box.x, (i + 0.8) * NAME_LINE, { ...NAME_FONT, fill });
     if (ranking.sorted.length === 0) {
       writeWithin(surface, box.width, 'No values', box.x, zero - LABEL_ROW, { fill: palette.soft });
       continue;
@@ -140,6 +175,7 @@ export function drawBars(surface: Surface, palette: Palette, layout: BarsLayout,
       surface.path({ fill }, (path) => {
         for (const rank of ranking.sorted.keys()) traceBar(path, layout, { panel, rank });
       });
+    ringHubs(surface, palette, layout, panel);
     drawLabels(labels, palette, layout, panel, selected?.panel === panel ? selected : undefined);
   }
   if (selected) markSelected(surface, palette, layout, selected);

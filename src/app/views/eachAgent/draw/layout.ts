@@ -10,7 +10,7 @@ import {
   type Size,
   TICK_PADDING,
 } from '../../drawing/draw/surface.ts';
-import { textWidth } from '../../drawing/draw/text.ts';
+import { textWidth, wrapText } from '../../drawing/draw/text.ts';
 import type { Ranking } from './ranking.ts';
 
 /** The height of a line of labels. */
@@ -18,6 +18,10 @@ export const LABEL_ROW = 17;
 const MIN_TICK_WIDTH = 20;
 const RIGHT_MARGIN = 6;
 const PANEL_GAP = 12;
+/** In a lower chart, a second line of the runs' names would take too much from the bars. */
+const MIN_HEIGHT_FOR_TWO_LINES = 150;
+export const NAME_LINE = 14;
+export const NAME_FONT = { bold: true };
 /** From one bar to the next. With less room, the values are drawn as an area. */
 const MIN_PITCH = 3;
 const MAX_PITCH = 64;
@@ -31,6 +35,8 @@ export interface AgentGroup {
   colour: Colour;
   ranking: Ranking;
   nameAgent(agent: number): string;
+  /** Whether an agent has many more links than most, which often explains its place. */
+  isHub(agent: number): boolean;
 }
 
 export interface RunAgent {
@@ -41,6 +47,8 @@ export interface RunAgent {
 export interface Panel extends AgentGroup {
   /** The room of the run's labels. */
   box: Rect;
+  /** The run's name above its bars. A lone run needs none. */
+  nameLines: string[];
   /** Where the first bar's room begins, and the room of each. */
   left: number;
   pitch: number;
@@ -59,9 +67,18 @@ export interface BarsLayout {
   panels: Panel[];
 }
 
+function wrapName(name: string, width: number, height: number): string[] {
+  if (height < MIN_HEIGHT_FOR_TWO_LINES) return [name];
+  const [first = '', ...rest] = wrapText(name, width, NAME_FONT);
+  return [first, rest.join(' ')].filter(Boolean);
+}
+
 /** Compared runs stand side by side on one axis, each under its name. */
 export function layOutBars(groups: readonly AgentGroup[], axis: FittedAxis, size: Size): BarsLayout {
-  const top = LABEL_ROW * (groups.length > 1 ? 2 : 1) + 3;
+  // The ticks depend on the height that the names leave, so the names allow for ticks of the least width.
+  const nameWidth = (size.width - MIN_TICK_WIDTH - TICK_PADDING) / groups.length - PANEL_GAP;
+  const names = groups.map(({ label }) => (groups.length > 1 ? wrapName(label, nameWidth, size.height) : []));
+  const top = NAME_LINE * (max(names, (lines) => lines.length) ?? 0) + LABEL_ROW + 6;
   const bottom = Math.max(top + 1, size.height - LABEL_ROW - 7);
   const ticks = layOutTicks(axis, [bottom, top], 'y');
   const tickWidth = max(ticks.labels, (label) => textWidth(label, AXIS_FONT)) ?? 0;
@@ -73,7 +90,8 @@ export function layOutBars(groups: readonly AgentGroup[], axis: FittedAxis, size
     const box = { ...plot, x: bands(i) ?? left, width: Math.max(1, bands.bandwidth() - PANEL_GAP) };
     const count = Math.max(1, group.ranking.sorted.length);
     const pitch = Math.min(MAX_PITCH, box.width / count);
-    return { ...group, box, left: box.x + (box.width - pitch * count) / 2, pitch, isArea: pitch < MIN_PITCH };
+    const start = box.x + (box.width - pitch * count) / 2;
+    return { ...group, box, nameLines: names[i], left: start, pitch, isArea: pitch < MIN_PITCH };
   });
   return { axis, ticks, plot, panels };
 }
