@@ -1,6 +1,7 @@
 /** Where the Playground is shown: the page, an embed, a lesson or the tour. Each host declares one `Host`. */
 import { createContext, use } from 'react';
 import { type ViewName, viewNames, type ViewSettings } from '../../content/schema/document.ts';
+import type { AnswerSource } from './source.ts';
 
 /** What a host may leave out. The picture and the card about a selection are always there. */
 export type Part =
@@ -60,6 +61,8 @@ export interface Host {
    * only as far along its axis as the reader has gone.
    */
   curve: 'always' | 'onRequest' | 'revealed';
+  /** Replaces parts of the document's own source of answers, such as its curve. */
+  source?: Partial<AnswerSource>;
   hasShortcuts: boolean;
   /** Gives each view a tab of its own, as an embed's link asks. */
   hasTabPerView?: boolean;

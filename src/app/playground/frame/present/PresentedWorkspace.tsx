@@ -67,7 +67,7 @@ function ViewSelect({ views, current, onChange }: ViewSelectProps): ReactNode {
 }
 
 /** A column of text and controls, and the normal view's picture, panels and charts. */
-function Presented({ text, suggestion }: HostContent): ReactNode {
+function Presented({ text, task, suggestion }: HostContent): ReactNode {
   const { parts, controls: offered, hasShortcuts } = useHost();
   const controller = useController();
   const catalog = usePlayground('catalog');
@@ -99,6 +99,7 @@ function Presented({ text, suggestion }: HostContent): ReactNode {
     <>
       <FittedText>
         {text}
+        {task}
         {suggestion}
       </FittedText>
       {Switch && <Switch />}
