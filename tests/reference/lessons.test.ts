@@ -6,9 +6,10 @@ import { releasedLessons } from '../../src/teaching/lessons/released.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
 
 function keepForGrading(step: Step): Step {
-  const { title, prediction, challenge, exercise, playground, controls, actions } = step;
+  const { title, prediction, challenge, exercise, mystery, playground, controls, actions } = step;
   const asked = {
     title,
+    mystery,
     prediction: prediction && {
       prompt: prediction.prompt,
       options: prediction.options,

@@ -1,5 +1,6 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { mysteries } from '../../content/mysteries/index.ts';
 import { type Lesson, notesLabel, type Step } from '../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../teaching/lessons/links.ts';
 import { formatQuantity } from '../common/format.ts';
@@ -9,7 +10,7 @@ import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 import { Sources } from './Sources.tsx';
 
-function StepNotes({ text, prediction, challenge, exercise, action, real, notes }: Step): ReactNode {
+function StepNotes({ text, prediction, challenge, exercise, mystery, action, real, notes }: Step): ReactNode {
   const goals = challenge?.goals.map(
     (goal) => `${goal.label}: ${describeBounds({ ...goal, secret: false })}.`,
   );
@@ -29,6 +30,10 @@ function StepNotes({ text, prediction, challenge, exercise, action, real, notes 
           <Passage label="Why" text={prediction.explanation} />
         </>
       )}
+      {mystery &&
+        mysteries[mystery].causes.map(({ id, label, evidence, repair }) => (
+          <Passage key={id} label={label} text={`${evidence} Repair: ${repair.label}.`} />
+        ))}
       {challenge && (
         <>
           <Passage

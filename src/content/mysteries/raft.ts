@@ -6,7 +6,7 @@ const TIMEOUTS = { electionTimeoutMin: 0.3, electionTimeoutMax: 0.6 };
 export const raft: Mystery = {
   label: 'A Raft cluster that answers late',
   question: 'Why does the cluster answer late?',
-  brief: 'A Raft leader answers a command once a majority has stored it. Clients wait 250 ms.',
+  brief: 'A Raft leader answers a command once a majority has stored it. Clients wait 250\u00a0ms.',
   agentsLabel: 'Servers',
   scenario: {
     ...plainScenario,
@@ -38,7 +38,7 @@ export const raft: Mystery = {
   causes: [
     {
       id: 'timeouts',
-      label: 'Followers lose patience too soon',
+      label: 'Election timeouts are too short',
       strength: [0.0297, 0.0312],
       patch: (seconds) => ({
         'protocol.electionTimeoutMin': seconds,

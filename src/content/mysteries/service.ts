@@ -27,7 +27,7 @@ export const service: Mystery = {
     eachAgent: true,
     agentValue: 'queue',
     window: 3,
-    start: 8,
+    start: 10,
     pace: 0.1,
     duration: 40,
   },
@@ -50,7 +50,8 @@ export const service: Mystery = {
       patch: (share) => ({ 'architecture.lockShare': share }),
       // More locks would also relieve cross-talk.
       repair: { label: 'Do less under the lock', set: { 'architecture.lockShare': LOCK_SHARE } },
-      evidence: 'Most servers waited for the lock, and twice as many answered no more and no fewer requests.',
+      evidence:
+        'Servers queued for the lock, and twice as many of them answered no more and no fewer requests.',
     },
     {
       id: 'cross-talk',
@@ -58,7 +59,7 @@ export const service: Mystery = {
       strength: [0.007, 0.0105],
       patch: (cost) => ({ 'architecture.coherency': cost }),
       repair: { label: 'Update only two peers', set: { 'architecture.peers': 2 } },
-      evidence: 'Most servers waited for the lock, and twice as many answered only half as many requests.',
+      evidence: 'Servers queued for the lock, and twice as many of them answered only half as many requests.',
     },
     {
       id: 'slow',
@@ -74,7 +75,7 @@ export const service: Mystery = {
         'faults.0.times': times,
       }),
       repair: { label: 'Join the shortest queue', set: { 'architecture.routing': 'shortest' } },
-      evidence: 'Most servers were idle, while nearly all requests queued at the same two.',
+      evidence: 'The lock was mostly free, while most requests queued at the same two servers.',
     },
     {
       id: 'little-work',
@@ -82,7 +83,7 @@ export const service: Mystery = {
       strength: [0.7, 0.98],
       patch: (seconds) => ({ 'environment.thinkSeconds': seconds }),
       repair: { label: 'Let in more users', set: { 'environment.users': 192 } },
-      evidence: 'Most servers were idle, and none had a long queue.',
+      evidence: 'The lock was mostly free, and no server had a long queue.',
     },
   ],
 };

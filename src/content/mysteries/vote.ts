@@ -21,7 +21,7 @@ export const vote: Mystery = {
       sameError: 1,
     },
   },
-  labels: { 'agents:lastResult=1': 'Correct answers of each voter' },
+  labels: { 'agents:lastResult=1': 'Correct answers' },
   view: {
     main: 'environment',
     panel: 'Votes',

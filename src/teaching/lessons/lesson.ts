@@ -1,4 +1,5 @@
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
+import type { MysteryId } from '../../content/mysteries/index.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import type { TryAction } from '../../content/examples/example.ts';
@@ -140,6 +141,8 @@ export interface Step extends Stage {
   chapter?: string;
   /** Shows the Overview at this size, in place of a Playground or question. */
   overview?: { agents: number };
+  /** Gives each reader a case of this mystery to diagnose, in place of a Playground or question. */
+  mystery?: MysteryId;
   /** In a tour, the ids of the Overview's systems whose cause this step shows. The Overview then links back to it. */
   causes?: readonly string[];
   /** In a tour, shows the scaling curve, but only as far as the reader has gone along its axis. */

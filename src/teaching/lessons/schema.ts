@@ -16,6 +16,7 @@ import {
   wholeNumber,
 } from '../../document/links/fields.ts';
 import { isObject, type JsonObject, show } from '../../engine/contract/values.ts';
+import { mysteryIds } from '../../content/mysteries/index.ts';
 import { MAX_AGENTS, overviewSystems } from '../../content/overview/systems.ts';
 import {
   type Challenge,
@@ -208,9 +209,16 @@ function checkReal(json: unknown): void {
   readObject(source, 'real.source', linkRules);
 }
 
+/** A mystery brings its own task, views and controls. */
+function checkMystery(step: WrittenStep): void {
+  const others = ['prediction', 'challenge', 'exercise', 'action', 'views', 'controls', 'actions'] as const;
+  const found = others.find((field) => step[field] !== undefined);
+  if (found) throw new RangeError(`${found}: found beside a mystery; expected only a title, text and notes`);
+}
+
 /** Throws if a step has what a tour leaves out. */
 export function checkTourStep(step: WrittenStep): void {
-  for (const field of ['prediction', 'challenge', 'exercise', 'question'] as const)
+  for (const field of ['prediction', 'challenge', 'exercise', 'question', 'mystery'] as const)
     if (step[field] !== undefined)
       throw new RangeError(`${field}: found in a tour; expected only text, an action and what it shows`);
 }
@@ -232,6 +240,7 @@ export function readStepFields(json: unknown): WrittenStep {
     controls: texts,
     actions: flag,
     overview: object,
+    mystery: optional(oneOf(mysteryIds)),
     causes: optional(listOf(oneOf(systemIds), `a list of some of ${systemIds.join(', ')}`)),
     curve: flag,
     action: object,
@@ -240,8 +249,10 @@ export function readStepFields(json: unknown): WrittenStep {
     challenge: object,
     exercise: object,
   });
-  if ([step.playground, step.question, step.overview].filter((shown) => shown !== undefined).length !== 1)
-    throw new RangeError('playground, question, overview: expected exactly one of the three');
+  const subjects = [step.playground, step.question, step.overview, step.mystery];
+  if (subjects.filter((shown) => shown !== undefined).length !== 1)
+    throw new RangeError('playground, question, overview, mystery: expected exactly one of the four');
+  if (step.mystery) checkMystery(step);
   if (step.overview) readObject(step.overview, 'overview', overviewRules);
   if (step.overview && (step.prediction ?? step.challenge ?? step.exercise))
     throw new RangeError('overview: found beside a prediction, challenge or exercise; expected an action');

@@ -4,6 +4,8 @@
  */
 import { range } from 'd3';
 import { expect, it } from 'vitest';
+import { mysteries, type MysteryId, mysteryIds } from '../../../src/content/mysteries/index.ts';
+import { drawCase } from '../../../src/content/mysteries/mystery.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import type { StudentResult } from '../../../src/app/lessons/store/resultFile.ts';
 import type { OpenedLesson } from '../../../src/app/lessons/store/storedProgress.ts';
@@ -76,7 +78,10 @@ class Lecturer {
 
   constructor() {
     sitAt(this.computer);
-    this.draftId = drafts.createDraft({ title: 'Homework', steps: ['A', 'B', 'C'].map(stepOf) });
+    this.draftId = drafts.createDraft({
+      title: 'Homework',
+      steps: [...['A', 'B', 'C'].map(stepOf), ...mysteryIds.map((mystery) => ({ title: mystery, mystery }))],
+    });
     this.share();
   }
 
@@ -88,7 +93,7 @@ class Lecturer {
     versions.handOut(this.lesson);
     this.handedOut.push(this.lesson);
     for (const step of this.lesson.steps)
-      this.keys.set(questionOf(step), optionOf(step, step.prediction!.answer));
+      this.keys.set(questionOf(step), optionOf(step, step.prediction?.answer));
   }
 
   edit(chance: Chance): void {
@@ -109,13 +114,20 @@ class Lecturer {
       ask({ options: [...options.slice(1), options[0]], answer: (answer + 2) % 3 });
       versions.settleQuestion(id, index, true);
     }
+    const taskEdits = step.mystery
+      ? [() => save({ steps: lesson.steps.with(index, { ...step, mystery: pick(chance, mysteryIds) }) })]
+      : [
+          () => moveOptions(this.draftId),
+          () => reword(this.draftId, `${questionOf(step)} which, ${name}?`, true),
+          () => reword(this.draftId, `${name} which?`, false),
+          () => ask({ answer: chance.below(3) }),
+          () =>
+            save({
+              steps: lesson.steps.with(index, { ...step, challenge: challengeOf(10 + chance.below(20)) }),
+            }),
+        ];
     pick(chance, [
-      () => moveOptions(this.draftId),
-      () => reword(this.draftId, `${questionOf(step)} which, ${name}?`, true),
-      () => reword(this.draftId, `${name} which?`, false),
-      () => ask({ answer: chance.below(3) }),
-      () =>
-        save({ steps: lesson.steps.with(index, { ...step, challenge: challengeOf(10 + chance.below(20)) }) }),
+      ...taskEdits,
       () => save({ steps: lesson.steps.toReversed() }),
       () => save({ steps: lesson.steps.toSpliced(index, 0, stepOf(name)) }),
       () => save({ steps: lesson.steps.toSpliced(index, Number(lesson.steps.length > 1)) }),
@@ -130,6 +142,8 @@ interface Deeds {
   firstAnswers: Map<string, string | undefined>;
   isSolved: boolean;
   wasHelped: boolean;
+  /** By each mystery that the step had when it was seen: the seed, and whether the first answer was right. */
+  cases: Map<MysteryId, { seed?: number; isRight?: boolean }>;
 }
 
 /** The model of one learner's record. Whoever continues it adds to it. */
@@ -171,9 +185,17 @@ class Student {
     const id = learners.currentLearner(progressKey);
     const sheet: Sheet = all.get(id) ?? { deeds: new Map() };
     all.set(id, sheet);
-    for (const { title } of lesson.steps)
+    for (const { title, mystery } of lesson.steps) {
       if (!sheet.deeds.has(title))
-        sheet.deeds.set(title, { firstAnswers: new Map(), isSolved: false, wasHelped: false });
+        sheet.deeds.set(title, {
+          firstAnswers: new Map(),
+          isSolved: false,
+          wasHelped: false,
+          cases: new Map(),
+        });
+      const { cases } = sheet.deeds.get(title)!;
+      if (mystery && !cases.has(mystery)) cases.set(mystery, {});
+    }
     return sheet;
   }
 
@@ -207,6 +229,22 @@ class Student {
     const record = (event: WorkEvent) => learner.recordWork(opened, index, event);
     learners.updateProgress(opened, () => ({ step: index, stepId: undefined }));
     sheet.place = step.title;
+    const { mystery } = step;
+    if (mystery) {
+      // Every visit offers a new seed, and only the first may count.
+      const own = deeds.cases.get(mystery)!;
+      const offered = chance.uint32();
+      record({ kind: 'investigated', mystery, work: { seed: offered } });
+      own.seed ??= offered;
+      this.checks.push([readScreen(opened)[index].cases?.[mystery]?.seed, own.seed]);
+      if (chance.flip(0.2)) return;
+      const { cause, guilty } = drawCase(mysteries[mystery], own.seed);
+      const named = chance.flip(0.5) ? cause : pick(chance, mysteries[mystery].causes);
+      const agents = chance.flip(0.7) ? guilty.toReversed() : guilty.map((agent) => agent + 1);
+      record({ kind: 'investigated', mystery, work: { first: { cause: named.id, agents } } });
+      own.isRight ??= named === cause && agents.every((agent) => guilty.includes(agent));
+      return;
+    }
     if (readScreen(opened)[index].answer === undefined && chance.flip(0.6)) {
       const answer = chance.flip(0.2) ? SKIPPED : chance.below(3);
       record({ kind: 'answered', answer });
@@ -258,7 +296,7 @@ class Student {
   expectedRow({ lesson, keys }: Lecturer) {
     const seen = lesson.steps.flatMap((step) => {
       const deeds = this.deeds.get(step.title);
-      return deeds ? { ...deeds, question: questionOf(step) } : [];
+      return deeds && !step.mystery ? { ...deeds, question: questionOf(step) } : [];
     });
     const correct = seen.filter(({ firstAnswers, question }) => {
       const counted = firstAnswers.has(question)
@@ -267,8 +305,13 @@ class Student {
       return counted !== undefined && firstAnswers.get(counted) === keys.get(counted);
     });
     const solved = seen.filter(({ isSolved, wasHelped }) => isSolved && !wasHelped);
+    const cases = lesson.steps.flatMap(
+      ({ title, mystery }) => (mystery && this.deeds.get(title)?.cases.get(mystery)) ?? [],
+    );
+    const hasMysteries = lesson.steps.some(({ mystery }) => mystery);
     return {
       name: this.name,
+      found: hasMysteries ? [cases.filter(({ isRight }) => isRight).length, cases.length] : [],
       correct: correct.length,
       solved: solved.length,
       outOf: [seen.length, seen.length],
@@ -294,8 +337,14 @@ async function grade(files: readonly File[]) {
           task.solutionKey,
           await verifySolution(task.step, work, result.models, runners, new AbortController().signal),
         );
-  const [, ...rows] = toGradebook(lesson!, students, verifications);
-  return rows.map((row) => ({ name: row[0], correct: row[1], solved: row[2], outOf: row.slice(-3, -1) }));
+  const [header, ...rows] = toGradebook(lesson!, students, verifications);
+  return rows.map((row) => ({
+    name: row[0],
+    correct: row[1],
+    solved: row[2],
+    found: row.slice(3, header.indexOf('Times started over')),
+    outOf: row.slice(-3, -1),
+  }));
 }
 
 it.each(range(1, 31))(

@@ -23,7 +23,10 @@ it.each<[object, string]>([
   [{ title: ' ' }, 'title: " "; expected text of 1 to 200'],
   [{ text: 5 }, 'text: 5; expected text'],
   [{ txet: '' }, '"txet": unknown field'],
-  [{ question: 'gossip' }, 'playground, question, overview: expected exactly one'],
+  [{ question: 'gossip' }, 'playground, question, overview, mystery: expected exactly one'],
+  [{ mystery: 'vote' }, 'playground, question, overview, mystery: expected exactly one'],
+  [{ playground: undefined, mystery: 'shop' }, 'mystery: "shop"; expected one of'],
+  [{ playground: undefined, mystery: 'vote', views: ['scaling'] }, 'views: found beside a mystery'],
   [
     { playground: undefined, overview: { agents: 49 } },
     'overview.agents: 49; expected a whole number from 1 to 48',

@@ -24,8 +24,10 @@ describe.each(builtInLessons)('lesson $id', ({ lesson }) => {
         expect([...metricsOf(scenario).keys()]).toContain(chart.replace('rate:', ''));
   });
 
-  it('has a challenge or an exercise, unless it is a tour', () => {
-    expect(lesson.steps.some(({ challenge, exercise }) => challenge ?? exercise)).toBe(!lesson.tour);
+  it('has a challenge, an exercise or a mystery, unless it is a tour', () => {
+    expect(lesson.steps.some(({ challenge, exercise, mystery }) => challenge ?? exercise ?? mystery)).toBe(
+      !lesson.tour,
+    );
   });
 });
 

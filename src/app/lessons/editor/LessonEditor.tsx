@@ -95,7 +95,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
   const update = (patch: Partial<Lesson>): void => saveDraft(id, { ...lesson, ...patch });
   const changeStep = (next: Step): void => update({ steps: lesson.steps.with(selected, next) });
   // The preview restarts when what the step runs changes, but not while its texts are edited.
-  const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question ?? step?.overview)}`;
+  const previewKey = `${selected} ${JSON.stringify(step?.playground ?? step?.question ?? step?.overview ?? step?.mystery)}`;
   function showProblem(found: Problem): void {
     setProblem(found);
     setSelected(found.step ?? DETAILS);

@@ -2,6 +2,7 @@ import { ArrowDown, ArrowUp, Copy, Trash2 } from 'lucide-react';
 import type { ReactNode } from 'react';
 import type { Example } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
+import { mysteries, type MysteryId, mysteryIds } from '../../../content/mysteries/index.ts';
 import { type Lesson, MAX_STEPS } from '../../../teaching/lessons/lesson.ts';
 import { listedLessons } from '../../../teaching/lessons/library/index.ts';
 import { deleteStep, saveDraft } from '../store/drafts.ts';
@@ -46,6 +47,10 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
   }
   const addOverview = (): void =>
     saveAndSelect({ steps: [...steps, { title: 'Six systems', overview: { agents: 1 } }] }, steps.length);
+  function addMystery(mystery: MysteryId): void {
+    const { question: title, brief: text } = mysteries[mystery];
+    saveAndSelect({ steps: [...steps, { title, text, mystery }] }, steps.length);
+  }
   return (
     <div className="share-form">
       <div className="share-row" role="group" aria-label="Selected step">
@@ -100,6 +105,20 @@ export function Outline({ id, lesson, selected, onSelect }: OutlineProps): React
           </option>
         ))}
       </SelectField>
+      {!lesson.tour && (
+        <SelectField
+          label="Add a mystery"
+          value=""
+          onChange={(index) => addMystery(mysteryIds[Number(index)])}
+        >
+          <option value="">Choose a mystery</option>
+          {mysteryIds.map((mystery, index) => (
+            <option key={mystery} value={index} disabled={steps.length >= MAX_STEPS}>
+              {mysteries[mystery].label}
+            </option>
+          ))}
+        </SelectField>
+      )}
       <p className="muted">
         For any other step, set up the <a href="#playground">Playground</a> and press Add to lesson.
       </p>

@@ -30,7 +30,7 @@ interface StepEditorProps {
 export function StepEditor({ step, isTour, onChange, children }: StepEditorProps): ReactNode {
   // They are still checked after a tour has become a lesson, so they must stay within reach.
   const hasTourFields = (step.real ?? step.action?.guesses) !== undefined;
-  const { playground, prediction, challenge, exercise, action, overview } = step;
+  const { playground, prediction, challenge, exercise, action, overview, mystery } = step;
   const hasRoomForTask = !action && !challenge && !exercise;
   const hasProgram = playground !== undefined && programsOf(playground.scenario).length === 1;
   const catalog = useCatalog();
@@ -46,13 +46,19 @@ export function StepEditor({ step, isTour, onChange, children }: StepEditorProps
     <div className="share-form">
       <LineField label="Step title" value={step.title} onChange={(title) => update({ title })} />
       <TextField label="Text" value={step.text} onChange={(text) => update({ text })} />
-      {overview ? (
+      {mystery && (
+        <p className="muted">
+          Each student gets a case of their own. Their first answer earns one mark if it is right.
+        </p>
+      )}
+      {overview && (
         <OverviewSize
           label="Agents"
           value={overview.agents}
           onChange={(agents) => update({ overview: { agents } })}
         />
-      ) : (
+      )}
+      {!overview && !mystery && (
         <>
           <StageOptions stage={step} time={playground?.view.time} onChange={update} />
           <p className="muted">
@@ -93,7 +99,7 @@ export function StepEditor({ step, isTour, onChange, children }: StepEditorProps
             Add action
           </button>
         )}
-        {!prediction && !isTour && !overview && catalog && (
+        {!prediction && !isTour && !overview && !mystery && catalog && (
           <button
             type="button"
             className="button"

@@ -4,6 +4,7 @@ import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
 import { ActionPanel } from '../ActionPanel.tsx';
+import { MysteryStep } from '../mystery/MysteryStep.tsx';
 import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
@@ -90,6 +91,11 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
         <ErrorBoundary name="This step">
           <MeasuredContext value={verdict.onMeasured}>
             {step.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
+            {step.mystery && (
+              <MysteryStep controller={controller} id={step.mystery} work={{}} onWork={recordCheck}>
+                {text}
+              </MysteryStep>
+            )}
             {playground && (
               <PlaygroundStep
                 {...{ controller, isConcealed, isWaiting }}

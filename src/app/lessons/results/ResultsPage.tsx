@@ -10,6 +10,7 @@ import { usePageTitle } from '../../common/usePageTitle.ts';
 import { SameQuestion } from '../editor/SameQuestion.tsx';
 import { lessonWork, listDrafts } from '../store/drafts.ts';
 import { listDoubtfulKeys, settleQuestion } from '../store/handedOut.ts';
+import { MysteryResults } from './MysteryResults.tsx';
 import { StepResults } from './StepResults.tsx';
 import {
   addResultFiles,
@@ -159,6 +160,7 @@ export function ResultsPage(): ReactNode {
         {lesson?.steps.map((step, index) => (
           <StepResults key={index} {...{ step, index, students, verifications, showsNames }} />
         ))}
+        {lesson && <MysteryResults {...{ lesson, students }} />}
       </div>
       {lesson && showsNames && (
         <>

@@ -6,7 +6,7 @@ import { sourceOf } from '../../../engine/contract/program.ts';
 import { formatCount } from '../../common/format.ts';
 import { AttemptPlot } from '../AttemptPlot.tsx';
 import { SKIPPED } from '../store/progress.ts';
-import { hasTask, isGraded } from '../store/identity.ts';
+import { hasTask } from '../store/identity.ts';
 import { gradeTask, listCredibleAttempts, type Verifications } from './store/grades.ts';
 import type { Student } from './store/roster.ts';
 
@@ -62,7 +62,7 @@ function describeTask({ index, students, verifications }: StepResultsProps): str
 export function StepResults(props: StepResultsProps): ReactNode {
   const { step, index, students, verifications, showsNames } = props;
   const { title, prediction, challenge } = step;
-  if (!isGraded(step)) return null;
+  if (!prediction && !hasTask(step)) return null;
   const attempts = challenge
     ? students.flatMap(({ marks }) => listCredibleAttempts(challenge, marks[index], verifications))
     : [];

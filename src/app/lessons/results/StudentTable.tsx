@@ -3,7 +3,14 @@ import type { ReactNode } from 'react';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { formatCount } from '../../common/format.ts';
 import { hasTask, isGraded } from '../store/identity.ts';
-import { countAttempts, describeAnswer, gradeTask, scoreOf, type Verifications } from './store/grades.ts';
+import {
+  countAttempts,
+  describeAnswer,
+  describeDiagnosis,
+  gradeTask,
+  scoreOf,
+  type Verifications,
+} from './store/grades.ts';
 import type { Mark } from './store/marks.ts';
 import type { Student } from './store/roster.ts';
 
@@ -31,6 +38,11 @@ function StepCell({ step, mark, verifications }: StepCellProps): ReactNode {
           {prediction?.isCorrect && <Check role="img" aria-hidden={false} aria-label="Correct" />}
         </div>
       )}
+      {step.mystery && (
+        <div className={mark.mystery?.isCorrect ? 'lesson-success' : undefined}>
+          {describeDiagnosis(mark) || 'No answer'}
+        </div>
+      )}
       {grade && <div className={grade.isVerified ? 'lesson-success' : undefined}>{grade.label}</div>}
       <small className="muted">{details.filter(Boolean).join('; ')}</small>
     </td>
@@ -47,6 +59,7 @@ interface StudentTableProps {
 export function StudentTable({ lesson, students, verifications }: StudentTableProps): ReactNode {
   const graded = [...lesson.steps.entries()].filter(([, step]) => isGraded(step));
   const hasPredictions = lesson.steps.some(({ prediction }) => prediction);
+  const hasMysteries = lesson.steps.some(({ mystery }) => mystery);
   const hasTasks = lesson.steps.some(hasTask);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
@@ -57,6 +70,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
             <th scope="col">Name</th>
             {hasPredictions && <th scope="col">Predictions</th>}
             {hasTasks && <th scope="col">Solved unaided</th>}
+            {hasMysteries && <th scope="col">Causes found</th>}
             {graded.map(([index, { title }]) => (
               <th key={index} scope="col" title={title}>
                 Step {index + 1}
@@ -67,7 +81,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
         <tbody>
           {students.map((student, row) => {
             const { result, marks, remarks } = student;
-            const { correct, solved, predictions, tasks } = scoreOf(student, verifications);
+            const { correct, solved, found, predictions, tasks, mysteries } = scoreOf(student, verifications);
             const restarts =
               result.restarts > 0 ? [`started over ${formatCount(result.restarts, 'time')}`] : [];
             const isPending = marks.some(
@@ -81,6 +95,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
                 </th>
                 {hasPredictions && <td>{`${correct} of ${predictions}`}</td>}
                 {hasTasks && <td>{isPending ? 'To be verified' : `${solved} of ${tasks}`}</td>}
+                {hasMysteries && <td>{`${found} of ${mysteries}`}</td>}
                 {graded.map(([index, step]) => (
                   <StepCell key={index} {...{ step, verifications }} mark={marks[index]} />
                 ))}

@@ -28,7 +28,7 @@ const hashJson = (value: unknown): string => hashLessonText(sortedJson(value));
 
 export const hasTask = ({ challenge, exercise }: Step): boolean => Boolean(challenge ?? exercise);
 
-export const isGraded = (step: Step): boolean => step.prediction !== undefined || hasTask(step);
+export const isGraded = (step: Step): boolean => Boolean(step.prediction ?? step.mystery) || hasTask(step);
 
 const runOf = ({ playground }: Step): unknown[] => [
   playground?.scenario,
@@ -37,10 +37,11 @@ const runOf = ({ playground }: Step): unknown[] => [
 ];
 
 export function identifyLesson({ id, revision, title, steps }: Lesson): LessonIdentity {
-  const tasks = steps.map(({ prediction, challenge, exercise, controls, actions }) => [
+  const tasks = steps.map(({ prediction, challenge, exercise, mystery, controls, actions }) => [
     prediction && [prediction.prompt, prediction.options, prediction.answer],
     challenge && [challenge.seconds, challenge.goals, controls, actions !== false],
     exercise !== undefined,
+    ...(mystery ? [mystery] : []),
   ]);
   const runs = steps.map((step) => (hasTask(step) ? runOf(step) : undefined));
   return { id, revision, title, tasks: hashJson(tasks), runs: hashJson(runs) };

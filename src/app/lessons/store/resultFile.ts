@@ -56,6 +56,11 @@ const answerFields = {
   options: optional(listOf(text, 'a list of texts')),
 };
 
+const caseFields = {
+  seed: optional(wholeNumber),
+  first: optional(objectOf({ cause: shortText, agents: listOf(wholeNumber, 'a list of agents') })),
+};
+
 function checkStep(json: unknown, path: string): void {
   const { attempts, solution } = readObject<StepWork>(json, path, {
     id: optional(title),
@@ -71,6 +76,7 @@ function checkStep(json: unknown, path: string): void {
       accepts: (value) => isObject(value) && text.accepts(value.source),
       expected: 'an object with a source',
     }),
+    cases: optional(recordOf(objectOf(caseFields), 'an object of cases')),
     sawHint: flag,
     sawSolution: optional(oneOf(['before solving', 'after solving'])),
   });

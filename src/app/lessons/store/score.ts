@@ -1,4 +1,6 @@
+import { formatCount } from '../../../document/format.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import { markCase } from './cases.ts';
 import { hasTask } from './identity.ts';
 import { findAnswer } from './options.ts';
 import type { Progress } from './progress.ts';
@@ -14,19 +16,26 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
       : [];
   });
   const tasks = lesson.steps.flatMap((step, index) => (hasTask(step) ? work[index] : []));
+  const cases = lesson.steps
+    .flatMap(({ mystery }, index) => (mystery ? markCase(mystery, work[index].cases?.[mystery]) : []))
+    .filter(({ named }) => named);
+  const found = cases.filter(({ isCorrect }) => isCorrect).length;
   const correct = verdicts.filter(Boolean).length;
   const solved = tasks.filter(({ isSolved }) => isSolved).length;
   const sentences: string[] = [];
   if (verdicts.length > 0) sentences.push(`You predicted ${correct} of ${verdicts.length} correctly.`);
+  if (cases.length > 0)
+    sentences.push(`You found ${found} of ${formatCount(cases.length, 'cause')} at the first try.`);
   if (solved > 0) sentences.push(`Challenges solved: ${solved} of ${tasks.length}.`);
   return sentences.join(' ');
 }
 
-/** The indices of the steps with a prediction to answer or a task to solve. */
+/** The indices of the steps with a prediction or a mystery to answer, or a task to solve. */
 export function listOpenSteps(lesson: Lesson, progress: Progress): number[] {
   const work = workOf(lesson, progress).steps;
   return lesson.steps.flatMap((step, index) => {
-    const { answer, isSolved } = work[index];
+    const { answer, isSolved, cases } = work[index];
+    if (step.mystery) return cases?.[step.mystery]?.first ? [] : index;
     return (step.prediction && answer === undefined) || (hasTask(step) && !isSolved) ? index : [];
   });
 }

@@ -4,6 +4,7 @@ import { type Lesson, type Step, stepIdOf } from '../../../teaching/lessons/less
 import type { Choice } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
+import type { CaseWork } from './cases.ts';
 import type { ChallengeResult } from './challenge.ts';
 import type { Changes } from './changes.ts';
 import { rebuildSteps, upgradeSteps } from './former/upgrade.ts';
@@ -39,6 +40,8 @@ export interface StepWork extends Answer {
   solution?: Changes;
   /** The program that first solved the exercise, with its sliders, or else the latest one. */
   program?: Choice;
+  /** By the id of the step's mystery, also of any that it has in other versions of the lesson. */
+  cases?: Readonly<Record<string, CaseWork | undefined>>;
   /** Whether the hint was opened before solving. */
   sawHint?: boolean;
   /** When Show a solution was first pressed. */
@@ -65,6 +68,7 @@ export type WorkEvent =
   | { kind: 'answered'; answer: number }
   | { kind: 'checked'; settings: string; result: ChallengeResult; changes: Changes }
   | { kind: 'passed'; program?: Choice }
+  | { kind: 'investigated'; mystery: string; work: CaseWork }
   | { kind: 'sawHint' }
   | { kind: 'sawSolution' };
 
@@ -81,8 +85,10 @@ export function countWork({ work, answers, solved }: Progress): number {
     isSolved,
     sawHint,
     sawSolution,
+    cases = {},
   }: StepWork): boolean =>
     answer !== undefined ||
+    Object.values(cases).some((one) => one?.first) ||
     [otherAnswers, attempts?.length, program, isSolved, sawHint, sawSolution].some(Boolean);
   const shown = Object.keys({ ...answers, ...solved }).length;
   return Math.max(shown, isWork(work) ? work.steps.filter(isObject).filter(isBegun).length : 0);
@@ -108,6 +114,8 @@ function fitStep(step: Step, work: StepWork): StepWork {
     options,
     otherAnswers: answers.size > 0 ? Object.fromEntries(answers) : undefined,
     attempts: step.challenge && readAttempts(work.attempts, step.challenge),
+    // Grading tells by the entry that the reader's version of the lesson had this mystery.
+    ...(step.mystery && { cases: { [step.mystery]: {}, ...work.cases } }),
     ...(!work.isSolved && { task: hasTask(step) ? hashTask(step) : undefined }),
   };
 }
@@ -148,6 +156,12 @@ function afterEvent(step: StepWork, shown: Step, event: WorkEvent): StepWork {
     }
     case 'passed':
       return isSettled ? step : { ...solved, program: event.program };
+    case 'investigated':
+      // The first seed and the first answer stay.
+      return {
+        ...step,
+        cases: { ...step.cases, [event.mystery]: { ...event.work, ...step.cases?.[event.mystery] } },
+      };
     case 'sawHint':
       return step.isSolved ? step : { ...step, sawHint: true };
     case 'sawSolution':

@@ -1,6 +1,7 @@
 import type { BuiltInLesson } from '../lesson.ts';
 import { attempts } from './attempts.ts';
 import { consensus } from './consensus.ts';
+import { findTheCause } from './findTheCause.ts';
 import { gossip } from './gossip.ts';
 import { industries } from './industries.ts';
 import { learning } from './learning.ts';
@@ -18,6 +19,7 @@ import { wholeSystem } from './wholeSystem.ts';
 export const builtInLessons: readonly BuiltInLesson[] = [
   whenAndWhy,
   tour,
+  findTheCause,
   wholeSystem,
   attempts,
   teams,

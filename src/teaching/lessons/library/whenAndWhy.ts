@@ -486,9 +486,9 @@ export const whenAndWhy: BuiltInLesson = {
     steps,
     takeaway: 'More agents help while each one adds more than it costs.',
     links: [
+      { label: 'Find a hidden cause yourself', url: '#lessons/find-the-cause' },
       { label: 'Try it on your own system', url: '#your-system' },
       { label: 'Compare designs yourself', url: '#playground?example=hidden-picture&compare=topology' },
-      { label: 'See it in hospitals and factories', url: '#examples?from=doctors' },
       { label: 'How far can you trust this?', url: 'help:introduction#how-far-to-trust-it' },
     ],
     sources: [

@@ -61,9 +61,12 @@ export interface Score {
   correct: number;
   /** Verified solutions, without those that followed Hint or Show a solution. */
   solved: number;
+  /** Mysteries whose first answer was right. */
+  found: number;
   /** How many of each count for this student. */
   predictions: number;
   tasks: number;
+  mysteries: number;
 }
 
 export function scoreOf({ marks }: Student, verifications: Verifications): Score {
@@ -73,6 +76,8 @@ export function scoreOf({ marks }: Student, verifications: Verifications): Score
   return {
     correct: count(({ prediction }) => prediction?.isCorrect),
     solved: count((mark) => gradeTask(mark, verifications).isVerified && isUnaided(mark.work)),
+    found: count(({ mystery }) => mystery?.isCorrect),
+    mysteries: count(({ mystery }) => mystery),
     predictions: count(({ prediction }) => prediction),
     tasks: count(({ task }) => task),
   };
@@ -86,6 +91,14 @@ export function describeAnswer({ prediction }: Mark): string {
   return isReplaced ? `${choice} (earlier question)` : choice;
 }
 
+/** Empty without an answer. */
+export function describeDiagnosis({ mystery }: Mark): string {
+  if (!mystery) return OMITTED;
+  if (mystery.named === undefined) return '';
+  if (mystery.isCorrect) return 'Found';
+  return mystery.named === mystery.cause ? 'Wrong agents' : 'Wrong cause';
+}
+
 type Column = [header: string, read: (student: Student) => CsvCell];
 
 function stepColumns(step: Step, at: number, verifications: Verifications): Column[] {
@@ -94,6 +107,13 @@ function stepColumns(step: Step, at: number, verifications: Verifications): Colu
     columns.push(
       ['answer', describeAnswer],
       ['correct', ({ prediction }) => prediction && Number(prediction.isCorrect)],
+    );
+  if (step.mystery)
+    columns.push(
+      ['result', describeDiagnosis],
+      ['cause', ({ mystery }) => mystery?.cause],
+      ['answer', ({ mystery }) => mystery?.named],
+      ['correct', ({ mystery }) => mystery && Number(mystery.isCorrect)],
     );
   if (hasTask(step))
     columns.push(
@@ -111,10 +131,16 @@ export function toGradebook(
   verifications: Verifications,
 ): CsvCell[][] {
   const score = (part: keyof Score) => (student: Student) => scoreOf(student, verifications)[part];
+  const mysteryCount = steps.filter(({ mystery }) => mystery).length;
+  const mysteryColumns: Column[] = [
+    [`Causes found (of ${mysteryCount})`, score('found')],
+    ['Mysteries that count', score('mysteries')],
+  ];
   const columns: Column[] = [
     ['Name', ({ result }) => result.name],
     [`Correct predictions (of ${steps.filter(({ prediction }) => prediction).length})`, score('correct')],
     [`Solved unaided (of ${steps.filter(hasTask).length})`, score('solved')],
+    ...(mysteryCount > 0 ? mysteryColumns : []),
     ['Times started over', ({ result }) => result.restarts],
     ...steps.flatMap((step, index) => stepColumns(step, index, verifications)),
     ['File', ({ fileName }) => fileName],

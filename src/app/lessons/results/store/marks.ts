@@ -1,6 +1,7 @@
 /** Pairs what a student did in each step with the question and the task as that student had them. */
 import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { type Lesson, type Step, stepIdOf } from '../../../../teaching/lessons/lesson.ts';
+import { type CaseMark, markCase } from '../../store/cases.ts';
 import { upgradeResult } from '../../store/former/upgrade.ts';
 import { hashTask, hasTask, questionIdOf, type Version } from '../../store/identity.ts';
 import { findAnswer } from '../../store/options.ts';
@@ -16,6 +17,7 @@ export interface Mark {
     /** The question or the chosen option has since been replaced. */
     isReplaced: boolean;
   };
+  mystery?: CaseMark;
   task?: {
     /** The step on which to run the solution again. */
     step: Step;
@@ -74,8 +76,11 @@ export function createMarker(
     const steps = upgradeResult(result, versions);
     return known.slice(0, lesson.steps.length).map((present) => {
       const work = steps.find(({ id }) => id === present.id) ?? {};
+      const { mystery } = present.step;
+      const ownCase = mystery && work.cases?.[mystery];
       return {
         work,
+        mystery: mystery && ownCase && markCase(mystery, ownCase),
         prediction: present.question === undefined ? undefined : markPrediction(present, work),
         task: present.task === undefined ? undefined : markTask(present.step, work, result),
       };

@@ -29,10 +29,11 @@ export interface Roster {
 
 /** Versions of a lesson without an id share a gradebook if they have the same columns and correct answers. */
 function describeColumns({ title, steps }: Lesson): string {
-  const columns = steps.map(({ prediction, challenge, exercise }) => [
+  const columns = steps.map(({ prediction, challenge, exercise, mystery }) => [
     prediction && [prediction.options.length, prediction.answer],
     challenge?.goals.map(({ id }) => id),
     exercise !== undefined,
+    mystery,
   ]);
   return JSON.stringify([title, columns]);
 }
@@ -128,7 +129,10 @@ export function buildRoster(files: readonly ResultFile[], known: readonly Lesson
       ({ tasks, runs }) => tasks === result.lesson.tasks && runs === result.lesson.runs,
     );
     const lacksMark = lesson.steps.some(
-      (step, at) => (step.prediction && !marks[at].prediction) || (hasTask(step) && !marks[at].task),
+      (step, at) =>
+        (step.prediction && !marks[at].prediction) ||
+        (hasTask(step) && !marks[at].task) ||
+        (step.mystery && !marks[at].mystery),
     );
     const isLater = (result.lesson.revision ?? 0) > (lesson.revision ?? 0);
     const text = isLater

@@ -1,0 +1,178 @@
+import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import type { Case, Diagnosis, Mystery } from '../../../content/mysteries/mystery.ts';
+import { Slider } from '../../common/controls/Slider.tsx';
+import { useAsync } from '../../common/useAsync.ts';
+import type { Host } from '../../playground/host.ts';
+import { Playground } from '../../playground/Playground.tsx';
+import type { PlaygroundController } from '../../playground/store/controller.ts';
+import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
+import { DiagnosisForm } from './DiagnosisForm.tsx';
+import { Reveal, WrongRepair } from './Outcome.tsx';
+import { formatFigure, SizeChart, SizesContext } from './SizeChart.tsx';
+import { documentOfInquiry, type Inquiry } from './store/documents.ts';
+import { useFigures } from './useFigures.ts';
+import './mystery.css';
+
+/** Looking is free, but nothing explains the run, changes it or exports it. */
+const hostOf = ({ views }: Mystery): Host => ({
+  name: 'lesson',
+  parts: ['lesson', 'controls', 'curves', 'playback', 'stepping'],
+  edits: [],
+  controls: [],
+  views,
+  curve: 'revealed',
+  hasShortcuts: true,
+  hasTabPerView: true,
+  source: { Curves: SizeChart, needsCurve: true, Scorer: undefined, Why: undefined, Ranking: undefined },
+});
+
+/** Runs the inquiry's document. Later ones keep the view, the bars' value and the selection that the student chose. */
+function useRun(controller: PlaygroundController, inquiry: Inquiry) {
+  const document = documentOfInquiry(inquiry);
+  const opening = useAsync(JSON.stringify(document.scenario), async () => {
+    const isRevision = controller.state.session !== null;
+    const { view } = isRevision ? controller.state.document : document;
+    await controller.open({ ...document, view }, { undo: false, isRevision, time: view.start });
+    return true;
+  });
+  useEffect(() => () => controller.close(), [controller]);
+  return { agents: document.scenario.agents, isOpen: opening.value, error: opening.error };
+}
+
+interface FigureProps {
+  kind: 'broken' | 'repaired' | 'healthy';
+  label: string;
+  value: string;
+}
+
+const Figure = ({ kind, label, value }: FigureProps): ReactNode => (
+  <p data-kind={kind}>
+    <span>{label}</span> <strong>{value}</strong>
+  </p>
+);
+
+interface CaseViewProps {
+  controller: PlaygroundController;
+  drawn: Case;
+  /** The first answer, if it was given on an earlier visit. */
+  first?: Diagnosis;
+  /** Gets every answer to a graded case. */
+  onAnswer?: (diagnosis: Diagnosis) => void;
+  /** The step's text. */
+  children: ReactNode;
+  /** The ways to other cases. */
+  renderLinks: (isRevealed: boolean) => ReactNode;
+}
+
+/** One case: its run, its figure beside the healthy one, the sizes that the student tries, and their answers. */
+export function CaseView({
+  controller,
+  drawn,
+  first,
+  onAnswer,
+  children,
+  renderLinks,
+}: CaseViewProps): ReactNode {
+  const { mystery } = drawn;
+  const { sizes, causes, figure } = mystery;
+  const ownSize = mystery.scenario.agents;
+  const [answers, setAnswers] = useState(first ? [first] : []);
+  const named = causes.find(({ id }) => id === answers.at(-1)?.cause);
+  const isRevealed = named === drawn.cause;
+  const [isRepaired, setRepaired] = useState(isRevealed);
+  const [size, setSize] = useState(ownSize);
+  const [visited, setVisited] = useState([ownSize]);
+  const tried = isRevealed ? sizes : sizes.filter((one) => visited.includes(one));
+  const inquiry = { drawn, agents: size, repaired: isRepaired ? named : undefined, isRevealed };
+  const run = useRun(controller, inquiry);
+  const figures = useFigures(inquiry, tried);
+  const host = useMemo(() => hostOf(mystery), [mystery]);
+  const runStyle = useRunStyle();
+  const isGraded = onAnswer !== undefined;
+
+  /** A repair is judged at the case's own size, and another size is tried without it. */
+  function switchRepair(isOn: boolean): void {
+    setSize(ownSize);
+    setRepaired(isOn);
+  }
+  function trySize(typed: number): void {
+    const nearest = sizes.reduce((a, b) => (Math.abs(b - typed) < Math.abs(a - typed) ? b : a));
+    setSize(nearest);
+    setVisited([...visited, nearest]);
+    setRepaired(false);
+    // An agent's card would cover the new dot.
+    controller.select(null);
+  }
+  function repair(diagnosis: Diagnosis): void {
+    onAnswer?.(diagnosis);
+    setAnswers([...answers, diagnosis]);
+    switchRepair(true);
+    controller.select(null);
+  }
+
+  const error = run.error ?? figures.error;
+  const text = (
+    <div className="lesson-panel mystery-question">
+      {children}
+      <div
+        className="mystery-figures"
+        style={runStyle(0)}
+        role="group"
+        aria-label={figure.label}
+        title={`${figure.label}, mean of ${figure.seeds} finished runs`}
+      >
+        <Figure kind="broken" label="This case" value={formatFigure(mystery, figures.broken(size))} />
+        {isRepaired && (
+          <Figure
+            kind="repaired"
+            label="After the repair"
+            value={formatFigure(mystery, figures.repaired(run.agents))}
+          />
+        )}
+        <Figure kind="healthy" label="Healthy" value={formatFigure(mystery, figures.healthy(size))} />
+      </div>
+      {error !== undefined && (
+        <p className="shell-error" role="alert">
+          This step cannot run. {error}
+        </p>
+      )}
+    </div>
+  );
+  const isWrong = isRepaired && !isRevealed;
+  const task = (
+    <div className="lesson-panel mystery-task">
+      <Slider
+        label={mystery.agentsLabel}
+        help="Each size that you try adds a dot to the chart."
+        min={sizes[0]}
+        max={Math.max(...sizes)}
+        integer
+        stops={sizes}
+        value={run.agents}
+        onChange={trySize}
+      />
+      {isRevealed && <Reveal {...{ drawn, answers, isGraded, isRepaired }} onSwitch={switchRepair} />}
+      {isWrong && named && <WrongRepair tried={named} onLookAgain={() => switchRepair(false)} />}
+      {!isRevealed && !isWrong && (
+        <DiagnosisForm
+          mystery={mystery}
+          ruledOut={answers.map(({ cause }) => cause)}
+          isGraded={isGraded && answers.length === 0}
+          onRepair={repair}
+        />
+      )}
+      {renderLinks(isRevealed)}
+    </div>
+  );
+  if (!run.isOpen)
+    return (
+      <div className="lesson-split" aria-busy={error === undefined}>
+        {text}
+      </div>
+    );
+  return (
+    <SizesContext value={{ mystery, figures, tried, agents: run.agents, isRepaired }}>
+      <Playground {...{ host, controller, text, task }} />
+    </SizesContext>
+  );
+}

@@ -1,0 +1,96 @@
+import { Wrench } from 'lucide-react';
+import { type ReactNode, useId, useState } from 'react';
+import { useStore } from 'zustand';
+import type { Cause, Diagnosis, Mystery } from '../../../content/mysteries/mystery.ts';
+import { Select } from '../../common/controls/Select.tsx';
+import { listAgentNames } from '../../session/findAgents.ts';
+import { useController, useOptionalSession } from '../../playground/context.ts';
+
+const NOBODY = -1;
+
+interface DiagnosisFormProps {
+  mystery: Mystery;
+  /** The ids of the causes whose repair has failed. */
+  ruledOut: readonly string[];
+  /** The next answer earns the mark, or loses it. */
+  isGraded: boolean;
+  onRepair(diagnosis: Diagnosis): void;
+}
+
+/** The student picks a cause and its guilty agents. A click on an agent in any view names it too. */
+export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: DiagnosisFormProps): ReactNode {
+  const group = useId();
+  const { store } = useController();
+  const data = useOptionalSession()?.data;
+  const selection = useStore(store, (state) => state.selection);
+  const [cause, setCause] = useState<Cause>();
+  const [accused, setAccused] = useState<readonly number[]>([]);
+  const count = cause?.guilty ?? 0;
+  const names = data ? listAgentNames(data) : [];
+  const slots = Array.from({ length: count }, (_, slot) =>
+    accused[slot] < names.length ? accused[slot] : NOBODY,
+  );
+
+  // A click fills the first empty place, or else replaces the agent that was named first.
+  const clicked = selection?.kind === 'agent' ? selection.agent : NOBODY;
+  const [lastClicked, setLastClicked] = useState(clicked);
+  if (clicked !== lastClicked) {
+    setLastClicked(clicked);
+    if (count > 0 && clicked !== NOBODY && !slots.includes(clicked))
+      setAccused(
+        slots.includes(NOBODY) ? slots.with(slots.indexOf(NOBODY), clicked) : [...slots.slice(1), clicked],
+      );
+  }
+
+  const optionsOf = (slot: number) => [
+    { value: NOBODY, label: 'Which one?' },
+    ...names.flatMap((label, value) =>
+      value === slots[slot] || !slots.includes(value) ? { value, label } : [],
+    ),
+  ];
+  return (
+    <fieldset className="mystery-diagnosis">
+      <legend>
+        What is the cause? {isGraded && <small className="muted">Your first answer counts.</small>}
+      </legend>
+      {mystery.causes.map((one) => (
+        <div key={one.id} className="mystery-cause">
+          <label>
+            <input
+              type="radio"
+              name={group}
+              checked={one === cause}
+              disabled={ruledOut.includes(one.id)}
+              onChange={() => setCause(one)}
+            />
+            {one.label}
+          </label>
+          {one === cause && count > 0 && (
+            <div
+              className="mystery-accused"
+              title="Choose here, or click an agent in the picture or the chart"
+            >
+              {slots.map((agent, slot) => (
+                <Select
+                  key={slot}
+                  aria-label={`Agent to name, ${slot + 1} of ${count}`}
+                  value={agent}
+                  options={optionsOf(slot)}
+                  onChange={(chosen) => setAccused(slots.with(slot, chosen))}
+                />
+              ))}
+            </div>
+          )}
+        </div>
+      ))}
+      <button
+        type="button"
+        className="button primary"
+        disabled={!cause || slots.includes(NOBODY)}
+        onClick={() => cause && onRepair({ cause: cause.id, agents: slots.toSorted((a, b) => a - b) })}
+      >
+        <Wrench /> {cause ? `Repair: ${cause.repair.label}` : 'Repair'}
+      </button>
+    </fieldset>
+  );
+}

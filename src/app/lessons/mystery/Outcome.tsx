@@ -1,0 +1,79 @@
+import { Check, X } from 'lucide-react';
+import { type ReactNode, useEffect, useRef } from 'react';
+import {
+  type Case,
+  type Cause,
+  type Diagnosis,
+  isRightDiagnosis,
+} from '../../../content/mysteries/mystery.ts';
+import { encodeLink } from '../../../document/links/link.ts';
+import { takeFocus } from '../../common/hostPage.ts';
+import { useOptionalSession } from '../../playground/context.ts';
+import { documentForPlayground } from './store/documents.ts';
+
+/** It replaces the button that had the focus. */
+function Outcome({ children }: { children: ReactNode }): ReactNode {
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (document.activeElement === document.body) takeFocus(box.current);
+  }, []);
+  return (
+    <div ref={box} className="lesson-outcome mystery-outcome" tabIndex={-1} aria-live="polite">
+      {children}
+    </div>
+  );
+}
+
+export function WrongRepair({ tried, onLookAgain }: { tried: Cause; onLookAgain: () => void }): ReactNode {
+  return (
+    <Outcome>
+      <p className="lesson-miss">
+        <X /> Not the cause: {tried.label}
+      </p>
+      <p>You tried “{tried.repair.label}”, and the system still does badly.</p>
+      <button type="button" className="button primary" onClick={onLookAgain}>
+        Undo it and look again
+      </button>
+    </Outcome>
+  );
+}
+
+interface RevealProps {
+  drawn: Case;
+  /** All the student's answers. The last one has the right cause. */
+  answers: readonly Diagnosis[];
+  isGraded: boolean;
+  isRepaired: boolean;
+  onSwitch(isRepaired: boolean): void;
+}
+
+function describeAnswers({ drawn, answers, isGraded }: RevealProps): string {
+  if (isRightDiagnosis(drawn, answers[0])) return 'Right first time.';
+  const miss = answers.length > 1 ? 'Your first answer was another cause' : 'You named other agents';
+  return isGraded ? `${miss}, so this case earns no mark.` : `${miss}.`;
+}
+
+export function Reveal(props: RevealProps): ReactNode {
+  const { drawn, isRepaired, onSwitch } = props;
+  const { cause, guilty } = drawn;
+  const data = useOptionalSession()?.data;
+  const names = guilty.map((agent) => data?.agentName(agent)).join(' and ');
+  return (
+    <Outcome>
+      <p className="lesson-success">
+        <Check /> {cause.label}
+        {names && `: ${names}`}
+      </p>
+      <p>
+        {cause.evidence} <span className="muted">{describeAnswers(props)}</span>
+      </p>
+      <div className="lesson-action">
+        <label>
+          <input type="checkbox" role="switch" checked={isRepaired} onChange={() => onSwitch(!isRepaired)} />
+          {cause.repair.label}
+        </label>
+      </div>
+      <a href={`#${encodeLink(documentForPlayground(drawn))}`}>Open in the Playground</a>
+    </Outcome>
+  );
+}
