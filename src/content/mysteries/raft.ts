@@ -11,8 +11,8 @@ export const raft: Mystery = {
   scenario: {
     ...plainScenario,
     agents: 5,
-    network: { id: 'constant', meanSeconds: 0.015 },
-    protocol: { id: 'raft', ...TIMEOUTS },
+    network: { id: 'constant', meanSeconds: 0.015, loss: 0.02 },
+    protocol: { id: 'raft', ...TIMEOUTS, diskSeconds: 0.001 },
     environment: { id: 'records', rate: 20, bytes: 200, timeoutSeconds: 0.25 },
   },
   view: {
@@ -51,7 +51,7 @@ export const raft: Mystery = {
           'protocol.electionTimeoutMax': TIMEOUTS.electionTimeoutMax,
         },
       },
-      evidence: 'Elections kept coming, although every message arrived and was answered at once.',
+      evidence: 'Elections kept coming, although nearly every message arrived and was answered at once.',
     },
     {
       id: 'disk',
@@ -59,7 +59,7 @@ export const raft: Mystery = {
       strength: [0.078, 0.1],
       patch: (seconds) => ({ 'protocol.diskSeconds': seconds, 'protocol.diskLaw': 'exponential' }),
       repair: { label: 'Cache the writes', set: { 'protocol.diskCached': 0.95 } },
-      evidence: 'Every message arrived, but followers took long to reply to new entries.',
+      evidence: 'Nearly every message arrived, but followers took long to reply to new entries.',
     },
     {
       id: 'loss',

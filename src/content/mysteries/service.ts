@@ -26,7 +26,7 @@ export const service: Mystery = {
     panel: 'Workers',
     eachAgent: true,
     agentValue: 'queue',
-    window: 3,
+    window: 5,
     start: 10,
     pace: 0.1,
     duration: 40,

@@ -29,7 +29,7 @@ const hostOf = ({ views }: Mystery): Host => ({
 /** Runs the inquiry's document. Later ones keep the view, the bars' value and the selection that the student chose. */
 function useRun(controller: PlaygroundController, inquiry: Inquiry) {
   const document = documentOfInquiry(inquiry);
-  const opening = useAsync(JSON.stringify(document.scenario), async () => {
+  const opening = useAsync(JSON.stringify(document), async () => {
     const isRevision = controller.state.session !== null;
     const { view } = isRevision ? controller.state.document : document;
     await controller.open({ ...document, view }, { undo: false, isRevision, time: view.start });
@@ -100,8 +100,6 @@ export function CaseView({
     setSize(nearest);
     setVisited([...visited, nearest]);
     setRepaired(false);
-    // An agent's card would cover the new dot.
-    controller.select(null);
   }
   function repair(diagnosis: Diagnosis): void {
     onAnswer?.(diagnosis);

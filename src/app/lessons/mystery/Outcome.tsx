@@ -69,7 +69,13 @@ export function Reveal(props: RevealProps): ReactNode {
       </p>
       <div className="lesson-action">
         <label>
-          <input type="checkbox" role="switch" checked={isRepaired} onChange={() => onSwitch(!isRepaired)} />
+          <input
+            type="checkbox"
+            role="switch"
+            aria-checked={isRepaired}
+            checked={isRepaired}
+            onChange={() => onSwitch(!isRepaired)}
+          />
           {cause.repair.label}
         </label>
       </div>

@@ -42,15 +42,6 @@ export function SizeChart(): ReactNode {
       symbol: 'diamond',
       ...toPoints([agents], figures.repaired),
     });
-  // The large dot is the run on screen.
-  else
-    series.push({
-      ...series[1],
-      ...toPoints([agents], figures.broken),
-      mark: 'points',
-      symbol: 'circle',
-      decoration: true,
-    });
   const describe = ({ label, x, y }: ChartSeries): string =>
     `${label}: ${Array.from(x, (size, i) => `${formatFigure(mystery, y[i])} with ${size}`).join(', ')}.`;
   return (
@@ -60,10 +51,7 @@ export function SizeChart(): ReactNode {
     >
       <Chart
         subtitle={tried.length > 1 ? `mean of ${figure.seeds} runs` : 'each size you try adds a dot'}
-        description={series
-          .filter(({ decoration }) => !decoration)
-          .map(describe)
-          .join(' ')}
+        description={series.map(describe).join(' ')}
         x={{ label: agentsLabel, ticks: mystery.sizes, domain: [0, 1.05 * Math.max(...mystery.sizes)] }}
         y={{ label: figure.label, unit: figure.unit, domain: figure.range }}
         setting={agents}

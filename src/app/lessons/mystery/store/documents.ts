@@ -19,7 +19,7 @@ export function documentOfInquiry({ drawn, agents, repaired, isRevealed }: Inqui
     scenario: isRevealed ? scenario : sealInside(healthy, scenario),
     commands: [],
     pinned: [],
-    label: repaired?.repair.label ?? 'This case',
+    label: repaired ? 'This case, after the repair' : 'This case',
     view,
     display: { labels: { ...labels, agents: agentsLabel }, sliderStops: { agents: sizes } },
   };
@@ -33,8 +33,11 @@ export function documentForPlayground(drawn: Case): PlaygroundDocument {
     agents: mystery.scenario.agents,
     isRevealed: true,
   });
+  const { metric, seconds, seeds } = mystery.figure;
   return {
     ...document,
+    // Its curve and headline measure what the step's figure did.
+    view: { ...document.view, charts: [metric], scaling: { measure: metric, seconds, seeds } },
     scenario: { ...document.scenario, title: cause.label },
     start: { scenario: { ...mystery.scenario, seed: runSeed }, commands: [] },
   };
