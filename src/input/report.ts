@@ -61,10 +61,12 @@ export const listSome = (items: readonly (string | number)[], limit = 6): string
 export const quote = (text: string): string =>
   JSON.stringify(text.length > 60 ? `${text.slice(0, 59)}…` : text);
 
+/** A value as it is typed in a shell. */
+export const asArgument = (value: string): string =>
+  /^[\w.,/:-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`;
+
 /** A guess, followed by the values of the command line's option that would change it. */
 export function describeOption(reason: string, option: string, values: readonly string[]): string {
-  const asArgument = (value: string): string =>
-    /^[\w.,/:-]+$/.test(value) ? value : `'${value.replaceAll("'", "'\\''")}'`;
   if (values.length === 0) return reason;
   const choice =
     values.length > 1 ? `with one of: ${listSome(values.map(asArgument), 4)}` : asArgument(values[0]);

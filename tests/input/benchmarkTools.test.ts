@@ -297,7 +297,7 @@ it('separates commands whose size is attached to a flag, and says which scales b
   expect(compareSpeedups([pack, { ...pack, name: 'copy' }], 'time', 'threads')).toContain('about equally');
 });
 
-it('keeps groups apart even if they are too small to fit', () => {
+it('pools days that agree wherever they overlap', () => {
   const rows = [1, 2, 4, 8].flatMap((n, day) => [`d${day},${n},${n}.5`, `d${day},${2 * n},${2 * n}.5`]);
-  expect(readMeasurements(lines('day,users,throughput', rows)).reading.group).toEqual(['day']);
+  expect(readMeasurements(lines('day,users,throughput', rows)).reading.group).toEqual([]);
 });

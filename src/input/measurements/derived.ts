@@ -57,7 +57,8 @@ function follows(values: readonly number[], expectedAt: (row: number) => number,
     const expected = expectedAt(row);
     if (!Number.isFinite(values[row] + expected)) continue;
     if (!isClose(values[row], expected)) return false;
-    matches += 1;
+    // Zeros follow from other zeros by any rule.
+    if (values[row] !== 0) matches += 1;
   }
   return matches >= MIN_ROWS;
 }
@@ -73,7 +74,7 @@ function explainShare(
   if (!mayBeRate(share) || spanOf(sizes) <= SUM_FACTOR ** 2) return undefined;
   const sumAt = (row: number): number => share.values[row] * sizes[row];
   const total = columns.find(
-    (other) => mayBeRate(other) && follows(other.values, sumAt, withinFactor(SUM_FACTOR)),
+    (other) => other !== share && mayBeRate(other) && follows(other.values, sumAt, withinFactor(SUM_FACTOR)),
   );
   return total && `one user’s share of ${quote(total.name)}`;
 }
@@ -146,9 +147,10 @@ const COMPARISON_REACH = 8;
 
 /** What each derived column is, such as "one user’s share of “Total”", by its name. */
 export function findDerivedColumns(
-  columns: readonly NumericColumn[],
+  all: readonly NumericColumn[],
   sizes: readonly number[],
 ): Map<string, string> {
+  const columns = all.filter(({ values }) => values.some(Boolean));
   const steady = columns.filter(({ values }) => spanOf(values) < STEADY_SPAN);
   const latencies = columns.filter(({ kind }) => kind === 'latency');
   const derived = new Map<string, string>();

@@ -1,142 +1,165 @@
 /**
- * Finds the columns of a table of measurements that separate systems or settings, whose rows must not be pooled as
- * repeats. `x` names the column of sizes, and `y` that of the measured value.
+ * Finds the columns of a table of measurements that separate curves. Rows of one size are repeats, unless a column
+ * names their systems or explains most of the scatter between them.
  */
-import { groups, mean, pairs, rollups, sum } from 'd3';
-import { isCircumstanceName, isRepeatName, isSettingName } from '../attempts/columnKinds.ts';
-import { isLabelName, isRemarkName, isSeedName, isSpreadName, kindFromName, sizeNameScore } from './names.ts';
-import { detailOf, type MeasurementTable, valuesOf } from './table.ts';
+import { least } from 'd3';
+import { listSome, quote } from '../report.ts';
+import { kindOf } from './names.ts';
+import { type Answer, OpenQuestion } from './question.ts';
+import { cross, type Effect, formsClusters, measureEffect, partition, type Partition } from './scatter.ts';
+import { hasFewValues, MIN_SIZES, type Standing, standingOf, SWEPT_SIZES } from './settings.ts';
+import { type Ambiguity, detailOf, type MeasurementTable, valuesOf } from './table.ts';
 
-type Cells = readonly (number | string | null)[];
+/** A column must explain more than this share of the variance between the rows that would be pooled. */
+const MIN_SHARE = 0.5;
+/** The chance that any of a table's columns separates true repeats. */
+const MAX_CHANCE = 0.01;
+const MAX_OFFERED_COLUMNS = 4;
 
-/** The number of distinct combinations of values in these columns. */
-const countDistinct = (...columns: Cells[]): number =>
-  new Set(columns[0].map((_, row) => columns.map((cells) => cells[row]).join())).size;
+interface Candidate {
+  name: string;
+  column: Partition;
+  standing?: Standing;
+}
 
-/** An outcome such as "success" or "errors" takes the same few values at every size, as a setting does. */
-const isOutcome = (table: MeasurementTable, name: string): boolean =>
-  kindFromName(name, detailOf(table, name).unit) === 'score' ||
-  /error|fail|correct/i.test(name) ||
-  valuesOf(table, name).includes(0);
+/** The rows divided by the columns in `group`. A pool holds the rows of one curve at one size. */
+interface Split {
+  group: string[];
+  curves: Partition;
+  pools: Partition;
+}
 
-/** A setting's values occur at this many sizes on average. Without another sign of a setting, it takes more. */
-const MIN_SIZES = 2;
-const MIN_SIZES_WITHOUT_HINT = 3;
-/** A column is a setting in any row order if this share of all combinations of a value and a size occur. */
-const MIN_COVERAGE = 0.8;
+const splitBy = ({ group, curves, pools }: Split, { name, column }: Candidate): Split => ({
+  group: [...group, name],
+  curves: cross(curves, column),
+  pools: cross(pools, column),
+});
 
-/** The labels that occur at several sizes, each with the number of those. */
-const listSwept = (labels: Cells, sizes: Cells): [Cells[number], number][] =>
-  rollups(
-    labels.keys(),
-    (rows) => new Set(rows.map((row) => sizes[row])).size,
-    (row) => labels[row],
-  ).filter(([, count]) => count > 1);
+const splitsRepeats = ({ pools }: Split, { column }: Candidate): boolean =>
+  cross(pools, column).count > pools.count;
 
-/** Whether some labels were swept over the sizes, and each of the others is a baseline that was run at one size. */
-function isSweepWithBaselines(labels: Cells, sizes: Cells): boolean {
-  const swept = listSwept(labels, sizes);
-  return (
-    swept.length > 0 && swept.every(([label, count]) => label !== null && count >= MIN_SIZES_WITHOUT_HINT)
+/** Whether a column gives more curves, which have this many `sizes` on average. */
+function leavesCurves(split: Split, candidate: Candidate, sizes: number): boolean {
+  const { curves, pools } = splitBy(split, candidate);
+  return curves.count > split.curves.count && pools.count >= sizes * curves.count;
+}
+
+/** The rows that have both a size and a value. */
+interface Observations {
+  /** Logarithms if all are positive, since noise grows with the value. */
+  values: number[];
+  areLogarithms: boolean;
+  logSizes: number[];
+  /** A partition of the whole table, for these rows only. */
+  restrict(all: Partition): Partition;
+}
+
+function observe(table: MeasurementTable, x: string, y: string): Observations {
+  const [sizes, values] = [valuesOf(table, x), valuesOf(table, y)];
+  const rows = [...table.rows.keys()].filter((row) => sizes[row] !== null && values[row] !== null);
+  const measured = rows.map((row) => Number(values[row]));
+  const areLogarithms = measured.every((value) => value > 0);
+  return {
+    values: areLogarithms ? measured.map(Math.log) : measured,
+    areLogarithms,
+    // Like a logarithm, but a size may be 0.
+    logSizes: rows.map((row) => Math.asinh(Number(sizes[row]))),
+    restrict: ({ of }) => partition(rows.map((row) => of[row])),
+  };
+}
+
+const explainsMost = (effect?: Effect): boolean => effect === undefined || effect.share > MIN_SHARE;
+
+/** Splits by the column that best explains the scatter, and tests the others again, until none is left that does. */
+function splitByEffects(start: Split, candidates: readonly Candidate[], observed: Observations): Split {
+  const { values, logSizes, restrict } = observed;
+  let [split, accepted] = [start, start];
+  for (;;) {
+    const pools = restrict(split.pools);
+    const tested = candidates.map((candidate) => ({
+      ...candidate,
+      effect: measureEffect(values, logSizes, pools, restrict(candidate.column)),
+    }));
+    const significant = tested.filter(({ effect }) => effect && effect.chance * tested.length < MAX_CHANCE);
+    // Where there are too few rows to rule out chance, the layout decides.
+    const best =
+      least(significant, ({ effect }) => effect?.chance) ??
+      tested.find(
+        (one) =>
+          one.standing === 'planned' && explainsMost(one.effect) && leavesCurves(split, one, SWEPT_SIZES),
+      );
+    if (!best) return accepted;
+    split = splitBy(split, best);
+    // Of several settings with like effects, only the last explains most of what is left, and it vouches for the others.
+    if (explainsMost(best.effect)) accepted = split;
+  }
+}
+
+/** A simulator's results, scores and counts may have two modes by nature. */
+function isSpeed(table: MeasurementTable, y: string): boolean {
+  const kind = kindOf(table, y);
+  return !detailOf(table, y).role && (kind === 'rate' || kind === 'time' || kind === 'latency');
+}
+
+function askAboutClusters(y: string, group: string[], others: readonly Candidate[]): OpenQuestion {
+  const splits = others
+    .slice(0, MAX_OFFERED_COLUMNS)
+    .map(
+      ({ name }): Answer => ({ label: `One curve per ${name}`, option: 'group', values: [...group, name] }),
+    );
+  return new OpenQuestion(
+    `At most sizes, ${quote(y)} falls into two separate clusters, as if two systems were measured. If so, ${splits.length > 0 ? 'choose or add' : 'add'} a column that tells them apart.`,
+    [...splits, { label: 'Pool them as repeats', option: 'group', values: group }],
   );
 }
 
-/** Whether a column is a setting: each of its values occurs at several sizes, which a measurement's do not. */
-export function isSetting(table: MeasurementTable, name: string, x: string): boolean {
-  const [cells, sizes] = [valuesOf(table, name), valuesOf(table, x)];
-  const valueCount = countDistinct(cells);
-  const { categories, kind, role } = detailOf(table, name);
-  if (role) return role === 'setting' && valueCount > 1 && !isSeedName(name);
-  const isDeclaredMeasurement = kind !== undefined;
-  if (valueCount < 2 || isDeclaredMeasurement || isLabelName(name) || isSpreadName(name)) return false;
-  // A remark on a single run, such as "rerun", names no system.
-  if (isRemarkName(name) && listSwept(cells, sizes).every(([label]) => label === null)) return false;
-
-  const sizeCount = countDistinct(sizes);
-  const combinations = countDistinct(cells, sizes);
-  const sizesPerValue = combinations / valueCount;
-  const isFunctionOfSize = combinations === sizeCount;
-  // Text that only changes with the size may just describe it.
-  if (isFunctionOfSize) return categories !== undefined && sizesPerValue >= MIN_SIZES_WITHOUT_HINT;
-  if (categories) return sizesPerValue >= MIN_SIZES || isSweepWithBaselines(cells, sizes);
-  const isNamedLikeSize = sizeNameScore(name) > 0;
-  if (isNamedLikeSize) return sizesPerValue >= MIN_SIZES;
-
-  if (isOutcome(table, name) || sizeCount < MIN_SIZES_WITHOUT_HINT) return false;
-  // A block is a run of consecutive rows with one value, as when each setting was measured in turn.
-  const blocks = cells.filter((cell, row) => row === 0 || cell !== cells[row - 1]).length;
-  const isInBlocks = blocks === valueCount && sizesPerValue >= MIN_SIZES_WITHOUT_HINT;
-  return isInBlocks || combinations >= MIN_COVERAGE * valueCount * sizeCount;
+export interface Grouping {
+  group: string[];
+  /** Set if the rows that `group` leaves together do not look like repeats. */
+  question?: OpenQuestion;
 }
 
-/**
- * The columns among `names` that are settings, text ones first. Each must split the rows further than those before
- * it.
- */
-export function findGroupColumns(table: MeasurementTable, names: readonly string[], x: string): string[] {
+export function chooseGroups(
+  table: MeasurementTable,
+  x: string,
+  y: string,
+  ambiguities: Ambiguity[],
+): Grouping {
   const isText = (name: string): number => Number(detailOf(table, name).categories !== undefined);
-  /** For each row, its values in the columns chosen so far. */
-  let keys: Cells = table.rows.map(() => '');
-  const sizes = valuesOf(table, x);
-  const chosen: string[] = [];
-  for (const name of names.toSorted((a, b) => isText(b) - isText(a))) {
-    if (!isSetting(table, name, x)) continue;
-    const cells = valuesOf(table, name);
-    const finerKeys = keys.map((key, row) => `${key},${cells[row]}`);
-    const curves = countDistinct(finerKeys);
-    // Repeats on several hosts or days would otherwise end as curves of one point each.
-    const leavesCurves =
-      countDistinct(finerKeys, sizes) >= 2 * curves || isSweepWithBaselines(finerKeys, sizes);
-    if (curves <= countDistinct(keys) || !leavesCurves) continue;
-    keys = finerKeys;
-    chosen.push(name);
-  }
-  return chosen;
-}
+  // Of two columns that split the rows alike, the text gives the better names.
+  const candidates = table.columns
+    .filter((name) => name !== x && name !== y)
+    .toSorted((a, b) => isText(b) - isText(a))
+    .map(
+      (name): Candidate => ({
+        name,
+        column: partition(valuesOf(table, name)),
+        standing: standingOf(table, name, x),
+      }),
+    );
 
-/** Columns with few values that differ between rows which a reading pools as repeats. */
-export function findPooledColumns(table: MeasurementTable, used: readonly string[], y: string): string[] {
-  const keys = used.map((name) => valuesOf(table, name));
-  const poolCount = countDistinct(...keys);
-  return table.columns.filter((name) => {
-    if (name === y || used.includes(name) || isLabelName(name)) return false;
-    const values = valuesOf(table, name);
-    const { role } = detailOf(table, name);
-    if (role) return role === 'setting' && !isSeedName(name) && countDistinct(...keys, values) > poolCount;
-    const mayBeSetting = detailOf(table, name).categories || !(isOutcome(table, name) || isSpreadName(name));
-    // Values that seldom recur are ids of runs or measurements, unless they are the names of systems.
-    const holdsNames =
-      detailOf(table, name).categories && isSettingName(name) && !/experiment|id$/i.test(name);
-    const recurs = 2 * countDistinct(values) <= values.length || holdsNames;
-    return mayBeSetting && recurs && countDistinct(...keys, values) > poolCount;
-  });
-}
+  let split: Split = {
+    group: [],
+    curves: partition(table.rows.map(() => 0)),
+    pools: partition(valuesOf(table, x)),
+  };
+  for (const one of candidates)
+    if (one.standing === 'system' && (splitsRepeats(split, one) || leavesCurves(split, one, MIN_SIZES)))
+      split = splitBy(split, one);
+  const observed = observe(table, x, y);
+  const toTest = candidates.filter(({ standing }) => standing && standing !== 'system');
+  split = splitByEffects(split, toTest, observed);
 
-/** Whether a column that differs between rows of one size names what was measured, however irregular its values. */
-export function mayNameSystems(table: MeasurementTable, name: string): boolean {
-  const { categories, role } = detailOf(table, name);
-  if (role) return role === 'setting';
-  return categories ? !isRemarkName(name) && !isCircumstanceName(name) : isSettingName(name);
-}
-
-/** Whether a column was varied by plan among the rows that agree in `used`, and explains most of their spread in `y`. */
-export function changesValue(table: MeasurementTable, name: string, used: string[], y: string): boolean {
-  const isMeasured = kindFromName(name, '') !== undefined && !isSettingName(name);
-  const isAuxiliary = [isSpreadName, isSeedName, isRepeatName, isRemarkName].some((test) => test(name));
-  if (name === y || detailOf(table, name).role || isMeasured || isAuxiliary) return false;
-  const [cells, values, ...keys] = [name, y, ...used].map((column) => valuesOf(table, column));
-  if (listSwept(cells, keys[0]).every(([, sizes]) => sizes < MIN_SIZES_WITHOUT_HINT)) return false;
-  const split = (rows: Iterable<number>): [number | null, number[]][] => groups(rows, (row) => cells[row]);
-  const pools = groups(cells.keys(), (row) => keys.map((key) => key[row]).join()).map(([, rows]) => rows);
-  // Another measurement may explain `y` too, but its values come neither equally often nor in one order.
-  const tallies = new Set(pools.flatMap(split).map(([cell, rows]) => `${cell},${rows.length}`));
-  const orders = new Set(pools.flatMap((rows) => pairs(split(rows), ([a], [b]) => Number(a) < Number(b))));
-  if (tallies.size > countDistinct(cells) || orders.size > 1) return false;
-  const shifts = new Map<number, number>();
-  for (const rows of pools.filter((pool) => split(pool).length > 1)) {
-    const usual = mean(rows, (row) => values[row]) ?? NaN;
-    for (const row of rows) shifts.set(row, (values[row] ?? NaN) / usual - 1);
-  }
-  const parts = split(shifts.keys()).map(([, rows]) => rows.map((row) => shifts.get(row)));
-  return 2 * sum(parts, (part) => sum(part) ** 2 / part.length) > sum(shifts, ([, shift]) => shift ** 2);
+  const { group, pools } = split;
+  const differing = candidates.filter((one) => hasFewValues(one.column) && splitsRepeats(split, one));
+  const pooled = differing.filter(({ standing }) => standing).map(({ name }) => name);
+  if (pooled.length > 0)
+    ambiguities.push({
+      option: 'group',
+      reason: `Rows that differ in ${listSome(pooled.map(quote), 3)} were pooled as repeats.`,
+      alternatives: pooled.map((name) => [...group, name].join()),
+    });
+  const isMixture =
+    isSpeed(table, y) && observed.areLogarithms && formsClusters(observed.values, observed.restrict(pools));
+  return isMixture ? { group, question: askAboutClusters(y, group, differing) } : { group };
 }

@@ -73,6 +73,21 @@ export function valuesOf(table: MeasurementTable, name: string): (number | null)
   return table.rows.map((row) => row[column]);
 }
 
+export const numbersOf = (table: MeasurementTable, name: string): number[] =>
+  valuesOf(table, name).filter((value) => value !== null);
+
+/** The table with a further column, whose value is missing wherever `valueAt` is not finite. */
+export const withValues = (
+  table: MeasurementTable,
+  name: string,
+  detail: ColumnDetail,
+  valueAt: (row: number) => number,
+): MeasurementTable => ({
+  columns: [...table.columns, name],
+  rows: table.rows.map((cells, row) => [...cells, Number.isFinite(valueAt(row)) ? valueAt(row) : null]),
+  details: [...table.columns.map((column) => detailOf(table, column)), detail],
+});
+
 /** Pairs of size and value, without rows that lack either. */
 export const pairsOf = (table: MeasurementTable, x: string, y: string): [number, number][] =>
   groupsOf(table, { x, y }).at(0)?.pairs ?? [];

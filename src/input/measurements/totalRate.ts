@@ -11,15 +11,14 @@ import {
   countsWork,
   isPerAgentName,
   endsInAgentsName,
-  isLabelName,
+  isAuxiliaryName,
   isOverheadName,
   isPerItemName,
-  isReferenceName,
   isRequestCountName,
-  isSpreadName,
   kindFromName,
   sizeNameScore,
 } from './names.ts';
+import { OpenQuestion } from './question.ts';
 import {
   detailOf,
   findMainGroup,
@@ -28,6 +27,7 @@ import {
   numericColumns,
   type Reading,
   valuesOf,
+  withValues,
 } from './table.ts';
 
 /** Work that grows by less than this factor over the sizes counts as the same job. */
@@ -54,11 +54,7 @@ function chooseRate(
   reason: string,
 ): RateChoice {
   return {
-    table: {
-      columns: [...table.columns, name],
-      rows: table.rows.map((cells, row) => [...cells, Number.isFinite(rateAt(row)) ? rateAt(row) : null]),
-      details: [...table.columns.map((column) => detailOf(table, column)), { kind: 'rate' }],
-    },
+    table: withValues(table, name, { kind: 'rate' }, rateAt),
     reading: { ...reading, y: name, kind: 'rate' },
     ambiguities: [
       ...ambiguities.filter(({ option }) => option === 'x' || option === 'group'),
@@ -70,9 +66,25 @@ function chooseRate(
 const numbersIn = (table: MeasurementTable, name: string): number[] =>
   valuesOf(table, name).map((value) => value ?? NaN);
 
+const PER_SECOND = ' per second';
+const PER_UNIT_OF_TIME = ' per unit of time';
+
+/** 0 or NaN if the column's unit is not known. */
+const secondsPerUnit = (table: MeasurementTable, time: string): number =>
+  conversionFactor(detailOf(table, time).unit ?? '', 's');
+
+const nameRate = (table: MeasurementTable, work: string, time: string): string =>
+  work + (secondsPerUnit(table, time) ? PER_SECOND : PER_UNIT_OF_TIME);
+
+/** The column of work whose rate the user asks for, with a `y` such as "builds per second" that is no column itself. */
+export const findNamedWork = (table: MeasurementTable, y = ''): string | undefined =>
+  table.columns.includes(y)
+    ? undefined
+    : numericColumns(table).find((name) => y === name + PER_SECOND || y === name + PER_UNIT_OF_TIME);
+
 /**
- * The column that counts the work, if more of it was done at larger sizes. Throws a RangeError if a column of unknown
- * meaning would turn a rising time into a gain.
+ * The column that counts the work, if more of it was done at larger sizes. Throws an OpenQuestion if a column of
+ * unknown meaning would turn a rising time into a gain.
  */
 function findGrowingWork(table: MeasurementTable, reading: Reading): string | undefined {
   const { x, y } = reading;
@@ -86,28 +98,30 @@ function findGrowingWork(table: MeasurementTable, reading: Reading): string | un
   if (named !== undefined || time.value < 1 / CLEAR_GROWTH) return named;
   const isUnknownCount = (name: string): boolean =>
     !kindFromName(name, detailOf(table, name).unit) &&
-    ![sizeNameScore, endsInAgentsName, isLabelName, isSpreadName, isReferenceName, isOverheadName].some(
-      (test) => test(name),
-    ) &&
+    ![sizeNameScore, endsInAgentsName, isAuxiliaryName, isOverheadName].some((test) => test(name)) &&
     valuesOf(table, name).every((value) => value === null || Number.isInteger(value));
   const unknown = growing.find((name) => isUnknownCount(name) && growthOf(name) > CLEAR_GROWTH * time.value);
   if (unknown === undefined) return undefined;
-  throw new RangeError(
-    `${quote(unknown)} grows with ${quote(x)}. Is it the work that was done? If so, rename it to ${quote(`${unknown} done`)}. If not, remove it, or pass --y ${quote(y)}`,
-  );
+  const rate = nameRate(table, unknown, y);
+  throw new OpenQuestion(`${quote(unknown)} grows with ${quote(x)}. Is it the work that was done?`, [
+    { label: `Yes, fit ${rate}`, option: 'y', values: [rate] },
+    { label: `No, fit ${y}`, option: 'y', values: [y] },
+  ]);
 }
 
-function readAsTaskRate(table: MeasurementTable, choice: Choice): RateChoice | undefined {
+function readAsTaskRate(table: MeasurementTable, choice: Choice, namedWork?: string): RateChoice | undefined {
   const { reading } = choice;
   const { x, y, kind } = reading;
   if (kind !== 'time' || detailOf(table, y).role || detailOf(table, y).kind || isPerItemName(y))
     return undefined;
-  const work = findGrowingWork(table, reading);
-  const toSeconds = conversionFactor(detailOf(table, y).unit ?? '', 's');
-  const rate = `${work} per ${toSeconds ? 'second' : 'unit of time'}`;
-  if (work === undefined || table.columns.includes(rate)) return undefined;
+  const work = namedWork ?? findGrowingWork(table, reading);
+  if (work === undefined) return undefined;
+  const [rate, toSeconds] = [nameRate(table, work, y), secondsPerUnit(table, y)];
+  if (table.columns.includes(rate)) return undefined;
   const advice = toSeconds ? '' : ` To give the unit, name the column as in ${quote(`${y} (min)`)}.`;
-  const reason = `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.${advice}`;
+  const reason = namedWork
+    ? `${quote(work)} was divided by ${quote(y)}.${advice}`
+    : `${quote(work)} grows with ${quote(x)}, so ${quote(y)} is not the time of one job. The ${quote(rate)} were fitted.${advice}`;
   const [counts, times] = [numbersIn(table, work), numbersIn(table, y)];
   return chooseRate(
     table,
@@ -118,10 +132,14 @@ function readAsTaskRate(table: MeasurementTable, choice: Choice): RateChoice | u
 }
 
 /** A guessed value may hide what all agents achieve together. If so, the table and the reading with that rate. */
-export function readAsTotalRate(table: MeasurementTable, choice: Choice): RateChoice | undefined {
+export function readAsTotalRate(
+  table: MeasurementTable,
+  choice: Choice,
+  namedWork?: string,
+): RateChoice | undefined {
   const { x, y, kind } = choice.reading;
-  if (kind !== 'rate' || !isPerAgentName(y) || sizeNameScore(x) < AGENT_COUNT_NAME_SCORE)
-    return readAsTaskRate(table, choice);
+  if (namedWork || kind !== 'rate' || !isPerAgentName(y) || sizeNameScore(x) < AGENT_COUNT_NAME_SCORE)
+    return readAsTaskRate(table, choice, namedWork);
   const [sizes, shares] = [numbersIn(table, x), numbersIn(table, y)];
   const total = { name: `${y} × ${x}`, rateAt: (row: number) => sizes[row] * shares[row] };
   return chooseRate(

@@ -1,0 +1,121 @@
+/** Tests whether a column explains the scatter between the rows of a pool, which would otherwise count as repeats. */
+import { groups, least, max, pairs } from 'd3';
+import { incompleteBeta } from '../incompleteBeta.ts';
+
+/** A division of the rows into `count` parts. `of` has each row's part, numbered from 0. */
+export interface Partition {
+  of: readonly number[];
+  count: number;
+}
+
+/** Rows with equal keys share a part. */
+export function partition(keys: readonly (number | null)[]): Partition {
+  const parts = new Map<number | null, number>();
+  const of = keys.map((key) => {
+    const part = parts.get(key) ?? parts.size;
+    parts.set(key, part);
+    return part;
+  });
+  return { of, count: parts.size };
+}
+
+/** Rows share a part if they do so in both partitions. */
+export const cross = (a: Partition, b: Partition): Partition =>
+  partition(a.of.map((part, row) => part * b.count + b.of[row]));
+
+/** What is left of the values after a least-squares fit of one multiple of `term` in each part. */
+function subtractFit(
+  values: readonly number[],
+  { of, count }: Partition,
+  term: (row: number) => number,
+): number[] {
+  const [products, squares] = [new Float64Array(count), new Float64Array(count)];
+  for (let row = 0; row < of.length; row++) {
+    products[of[row]] += values[row] * term(row);
+    squares[of[row]] += term(row) ** 2;
+  }
+  return values.map((value, row) => value - term(row) * (products[of[row]] / squares[of[row]] || 0));
+}
+
+const subtractMeans = (values: readonly number[], parts: Partition): number[] =>
+  subtractFit(values, parts, () => 1);
+
+const sumOfSquares = (values: readonly number[]): number =>
+  values.reduce((sum, value) => sum + value ** 2, 0);
+
+const MAX_PASSES = 30;
+/** A fit has converged once a pass leaves more than this share of the sum of squares. */
+const CONVERGED = 0.99;
+/** A smaller sum of squares is only rounding. */
+const NO_SCATTER = 1e-18;
+
+/** With missing rows, a column's effects and the means of the pools depend on each other, so they are fitted in turn. */
+function backfit(values: number[], pools: Partition, subtractEffects: (rest: number[]) => number[]): number {
+  let [rest, squares] = [values, sumOfSquares(values)];
+  for (let pass = 0; pass < MAX_PASSES; pass++) {
+    const before = squares;
+    rest = subtractMeans(subtractEffects(rest), pools);
+    squares = sumOfSquares(rest);
+    if (squares >= CONVERGED * before) break;
+  }
+  return squares;
+}
+
+export interface Effect {
+  /** The share of the variance that the column explains, adjusted for the number of its values. */
+  share: number;
+  /** The chance of as large a share among true repeats. */
+  chance: number;
+}
+
+/**
+ * F tests of three gaps between a column's values within the `pools`: a constant one, one that drifts with the
+ * `sizes`, and a free one. Returns the most significant, or undefined if there is no scatter or too few rows to test.
+ */
+export function measureEffect(
+  values: readonly number[],
+  sizes: readonly number[],
+  pools: Partition,
+  column: Partition,
+): Effect | undefined {
+  const scatter = subtractMeans(values, pools);
+  const [total, freedom] = [sumOfSquares(scatter), values.length - pools.count];
+  const cells = cross(pools, column);
+  if (cells.count === pools.count || total < NO_SCATTER) return undefined;
+  const centredSizes = subtractMeans(sizes, column);
+  const subtractGap = (rest: number[]): number[] => subtractMeans(rest, column);
+  const subtractDrift = (rest: number[]): number[] =>
+    subtractFit(subtractGap(rest), column, (row) => centredSizes[row]);
+  const models = [
+    { squares: backfit(scatter, pools, subtractGap), parameters: column.count - 1 },
+    { squares: backfit(scatter, pools, subtractDrift), parameters: 2 * (column.count - 1) },
+    { squares: sumOfSquares(subtractMeans(values, cells)), parameters: cells.count - pools.count },
+  ];
+  const effects = models
+    .filter(({ parameters }) => parameters < freedom)
+    .map(({ squares, parameters }) => ({
+      share: 1 - squares / (freedom - parameters) / (total / freedom),
+      // The tail of the F distribution, times the number of tests.
+      chance: models.length * incompleteBeta(squares / total, (freedom - parameters) / 2, parameters / 2),
+    }));
+  return least(effects, ({ chance }) => chance);
+}
+
+/** Two clusters are `factor` apart or more, and their gap is `widths` times as wide as both together. */
+const CLUSTER_GAP = { factor: 1.5, widths: 2 };
+const MIN_CLUSTERED_POOLS = 3;
+
+function isClustered(logs: readonly number[]): boolean {
+  const sorted = logs.toSorted((a, b) => a - b);
+  // Without the two ends, a single outlier makes no cluster.
+  const gap = max(pairs(sorted.slice(1, -1), (a, b) => b - a)) ?? 0;
+  const width = sorted[sorted.length - 1] - sorted[0] - gap;
+  return gap > Math.log(CLUSTER_GAP.factor) && gap > CLUSTER_GAP.widths * width;
+}
+
+/** Whether the logarithms of most pools with four rows or more fall into two distant clusters. */
+export function formsClusters(logs: readonly number[], pools: Partition): boolean {
+  const large = groups(logs, (_, row) => pools.of[row]).filter(([, own]) => own.length >= 4);
+  const clustered = large.filter(([, own]) => isClustered(own)).length;
+  return clustered >= MIN_CLUSTERED_POOLS && 2 * clustered > large.length;
+}

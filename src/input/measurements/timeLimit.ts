@@ -1,0 +1,92 @@
+/** Notices the runs in a user's own table that a time limit cut off, whose times would pass for results. */
+import { groups, max, median } from 'd3';
+import { formatNumber } from '../../engine/contract/format.ts';
+import { countOf, listSome, quote } from '../report.ts';
+import type { Choice } from './choose.ts';
+import { kindOf } from './names.ts';
+import { detailOf, type MeasurementTable, type Reading, valuesOf, withValues } from './table.ts';
+
+/** With fewer other times, the largest may be the roundest by chance. */
+const MIN_OTHER_TIMES = 3;
+/** A sure limit has this many digits fewer than the median time. Coarser times often agree by chance. */
+const SURE_DIGITS = 2;
+
+export interface TimeLimit {
+  /** The rows of each point at which a run reached the limit. Its other runs are only the faster ones. */
+  rows: ReadonlySet<number>;
+  /** The evidence is enough to leave those rows out. */
+  isSure: boolean;
+  /** What to say if they are left out, and if they are not. */
+  reason: string;
+  doubt: string;
+}
+
+/** The power of ten of a number's last digit that is not 0: 2 for 600, and −1 for 584.3. */
+function roundnessOf(value: number): number {
+  const [digits, exponent] = Number(value.toPrecision(12)).toExponential().split('e');
+  return Number(exponent) - (digits.split('.').at(1)?.length ?? 0);
+}
+
+/** Whether the points of a curve that reached the limit come before all others, or after them. */
+function areAtOneEnd(reached: readonly boolean[]): boolean {
+  const firstMiss = reached.indexOf(false);
+  return (
+    firstMiss < 0 ||
+    reached.lastIndexOf(true) < firstMiss ||
+    reached.indexOf(true) > reached.lastIndexOf(false)
+  );
+}
+
+/** The largest time is a limit if it repeats at the slow end of the curves, and is rounder than all other times. */
+export function findTimeLimit(table: MeasurementTable, { x, y, group = [] }: Reading): TimeLimit | undefined {
+  const kind = kindOf(table, y);
+  // The lengths of a simulator's runs have a rule of their own, in `unfinished.ts`.
+  if (detailOf(table, y).role || (kind !== 'time' && kind !== 'latency')) return undefined;
+  const [sizes, times, ...labels] = [x, y, ...group].map((name) => valuesOf(table, name));
+  const rows = [...times.keys()].filter((row) => sizes[row] !== null && times[row] !== null);
+  const limit = max(rows, (row) => times[row]) ?? 0;
+  const isCapped = (row: number): boolean => times[row] === limit;
+  const count = rows.filter(isCapped).length;
+  const others = rows
+    .filter((row) => times[row] && !isCapped(row))
+    .map((row) => roundnessOf(Number(times[row])));
+  const roundness = roundnessOf(limit);
+  if (count < 2 || others.length < MIN_OTHER_TIMES || others.some((other) => other >= roundness))
+    return undefined;
+
+  const curves = groups(
+    rows.toSorted((a, b) => Number(sizes[a]) - Number(sizes[b])),
+    (row) => labels.map((label) => label[row]).join(),
+    (row) => sizes[row],
+  ).map(([, points]) => points.map(([, own]) => own));
+  if (!curves.every((points) => areAtOneEnd(points.map((own) => own.some(isCapped))))) return undefined;
+  const capped = curves.flat().filter((own) => own.some(isCapped));
+  // One size may always take equally long.
+  const signs = [capped.length > 1, roundness - (median(others) ?? 0) >= SURE_DIGITS];
+  if (!signs.includes(true)) return undefined;
+  const pile = `${countOf(count, 'runs')} have a ${quote(y)} of exactly ${formatNumber(limit)}`;
+  const places = listSome([...new Set(capped.map(([row]) => Number(sizes[row])))]);
+  return {
+    rows: new Set(capped.flat()),
+    isSure: !signs.includes(false),
+    reason: `${pile}, which was taken as a time limit. They were left out with their repeats, at ${x} = ${places}.`,
+    doubt: `${pile}, and were read as finished. If that is a time limit, remove all rows of their sizes.`,
+  };
+}
+
+type TableChoice = Choice & { table: MeasurementTable };
+
+/** Chooses a copy of the value's column that lacks the limit's rows. The whole column stays as an alternative. */
+export function withoutTimedOut(
+  { table, reading, ambiguities }: TableChoice,
+  { rows, reason }: TimeLimit,
+): TableChoice {
+  const { y } = reading;
+  const values = valuesOf(table, y);
+  const name = `Finished ${y}`;
+  return {
+    table: withValues(table, name, detailOf(table, y), (row) => (rows.has(row) ? NaN : (values[row] ?? NaN))),
+    reading: { ...reading, y: name },
+    ambiguities: [...ambiguities, { option: 'y', reason, alternatives: [y] }],
+  };
+}

@@ -1,0 +1,138 @@
+/** Rows that are no repeats, and times that are no results, must not reach a law. */
+import { describe, expect, it } from 'vitest';
+import { Chance } from '../../src/engine/math/chance.ts';
+import { kindFromName } from '../../src/input/measurements/names.ts';
+import { OpenQuestion, readingOf } from '../../src/input/measurements/question.ts';
+import { read } from './measurementHelpers.ts';
+
+const toCsv = (header: string, rows: readonly (readonly unknown[])[]): string => [header, ...rows].join('\n');
+
+function questionOf(text: string): OpenQuestion {
+  try {
+    read(text);
+  } catch (error) {
+    if (error instanceof OpenQuestion) return error;
+    throw error;
+  }
+  throw new Error('The table was read without a question.');
+}
+
+describe('two systems, three times apart', () => {
+  const rowsWith = (labels: string) =>
+    [1, 2, 4, 8].flatMap((n) => [10, 10.25, 30, 29.5].map((rate, i) => [n, rate * n, labels.split(' ')[i]]));
+
+  it.each([
+    ['cache', '0 0 512 512', 'cache = 512'],
+    ['date', '2026-11-02 2026-11-02 2026-12-14 2026-12-14', '2026-12-14'],
+    ['host', 'a a b b', 'b'],
+    ['k', '1 1 2 2', 'k = 2'],
+  ])('are separated by their %s, whichever row is missing', (name, labels, faster) => {
+    const rows = rowsWith(labels);
+    for (const missing of rows.keys())
+      expect(read(toCsv(`threads,tps,${name}`, rows.toSpliced(missing, 1))).group).toEqual([name]);
+    expect(read(toCsv(`threads,tps,${name}`, rows.slice(1))).curves[1]).toBe(
+      `${faster}: 1,30 1,29.5 2,60 2,59 4,120 4,118 8,240 8,236`,
+    );
+  });
+
+  it('are refused if no column may tell them apart, and each answer is read', () => {
+    const text = toCsv('threads,tps,run', rowsWith('1 1 2 2'));
+    const { answers, message } = questionOf(text);
+    expect(message).toMatch(/separate clusters.*\n.*--group run\n.*--group none$/);
+    expect(answers.map((answer) => read(text, readingOf(answer)).curves.length)).toEqual([2, 1]);
+  });
+});
+
+it('separates curves that cross, by a gap that drifts', () => {
+  const rows = [1, 2, 4, 8, 16].flatMap((n) =>
+    [1, 1.02].flatMap((noise) => [
+      [n, 10 * n * noise, 'a'],
+      [n, 20 * Math.sqrt(n) * noise, 'b'],
+    ]),
+  );
+  expect(read(toCsv('threads,tps,host', rows)).group).toEqual(['host']);
+});
+
+// With four rows at each of five sizes, chance explains half of the variance if F(5, 10) > 4, which is 3% of the time.
+it('seldom separates true repeats that ran on two hosts', () => {
+  const chance = new Chance(1, 'repeats');
+  const groups = Array.from({ length: 100 }, () => {
+    const rows = [1, 2, 4, 8, 16].flatMap((n) =>
+      ['a', 'b', 'a', 'b'].map((host) => [n, (n * (10 + chance.uniform())).toFixed(2), host]),
+    );
+    return read(toCsv('threads,tps,host', rows)).group;
+  });
+  expect(groups.flat().length).toBeLessThan(10);
+});
+
+describe('a time limit', () => {
+  const times = (list: string, header = 'agents,time_s') =>
+    toCsv(
+      header,
+      list.split(' ').map((time, i) => [2 ** Math.floor(i / 2), time]),
+    );
+  const capped = times('600 600 584.3 600 296.4 291.6 149.8 153.4');
+
+  it('leaves out the sizes that reached it', () => {
+    expect(read(capped)).toMatchObject({
+      kind: 'time',
+      curves: [': 4,296.4 4,291.6 8,149.8 8,153.4'],
+      doubts: ['y: time_s'],
+      reasons: expect.stringContaining('time limit'),
+    });
+  });
+
+  it('leaves them out of one curve only', () => {
+    const slow = capped
+      .split('\n')
+      .slice(1)
+      .map((row) => [row, 'slow']);
+    const text = toCsv('agents,time_s,system', [...slow, [1, 90.1, 'fast'], [2, 45.3, 'fast']]);
+    expect(read(text).curves).toEqual(['slow: 4,296.4 4,291.6 8,149.8 8,153.4', 'fast: 1,90.1 2,45.3']);
+  });
+
+  it.each([
+    ['the column is named', capped, { y: 'time_s' }],
+    ['one size reached it', times('600 600 584.3 590.2 296.4 291.6 149.8 153.4'), {}],
+    ['the times are coarse', times('90 90 87 90 46 45 23 24'), {}],
+  ])('is only doubted if %s', (_, text, given) => {
+    const { curves, warnings } = read(text, given);
+    expect(curves[0].split(' ')).toHaveLength(9);
+    expect(warnings).toEqual([expect.stringContaining('read as finished')]);
+  });
+
+  it('is not seen in a peak, or in times that are all round', () => {
+    for (const list of ['149.8 153.4 600 600 600 600 296.4 291.6', '600 600 300 300 200 200 100 100'])
+      expect(read(times(list))).toMatchObject({ y: 'time_s', warnings: [] });
+  });
+});
+
+it('derives nothing from columns of zeros', () => {
+  const rows = [1, 2, 4, 8].map((n) => [n, (40 * n) / (0.8 + 0.2 * n), 24 + 6 * n, 0, 0]);
+  expect(read(toCsv('workers,requests_per_s,p95_ms,retries,timeouts', rows)).reasons).not.toContain(
+    'taken as',
+  );
+});
+
+it('finds a kind of value only in whole words', () => {
+  const plain = [
+    'crates',
+    'generated',
+    'waiters',
+    'absent',
+    'workshops',
+    'backgrounds',
+    'glossaries',
+    'https',
+  ];
+  expect(plain.filter((name) => kindFromName(name))).toEqual([]);
+  const joined = ['bitrate', 'MaxRSS', 'waittime', 'errorrate', 'GFLOPS', 'recall'];
+  expect(joined.map((name) => kindFromName(name))).toEqual([
+    'rate',
+    'cost',
+    'latency',
+    'cost',
+    'rate',
+    'score',
+  ]);
+});
