@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { formatSlowRate } from '../../src/analysis/statistics/scaling/describe.ts';
+import { createValueFormat } from '../../src/analysis/statistics/scaling/describe.ts';
 import { readMeasurements } from '../../src/input/measurements/read.ts';
 import { valuesOf } from '../../src/input/measurements/table.ts';
 
@@ -38,10 +38,22 @@ it('asks about an unknown count that would turn a rising time into a gain', () =
   expect(firstValue(table('retries', 'time_s'))).toEqual(['time', 20]);
 });
 
-it('says a slow rate by the hour', () => {
-  expect(formatSlowRate(10 / 1200, 'tasks per second')).toBe('30 an hour');
-  expect([formatSlowRate(2, 'tasks per second'), formatSlowRate(0.5, 'time_s')]).toEqual([
-    undefined,
-    undefined,
-  ]);
+it.each(['submissions', 'blocks', 'crates', 'presentations', 'passengers'])(
+  'asks about %j, and fits either answer',
+  (work) => {
+    const text = table(work, 'time_s').replace('8,80', '8,79');
+    expect(() => readMeasurements(text)).toThrow(`--y '${work} per second'`);
+    const { table: read, reading } = readMeasurements(text, { y: `${work} per second` });
+    expect([reading.kind, valuesOf(read, reading.y)]).toEqual(['rate', [10 / 20, 20 / 21, 40 / 23, 79 / 27]]);
+    expect(readMeasurements(text, { y: 'time_s' }).reading).toMatchObject({ y: 'time_s', kind: 'time' });
+  },
+);
+
+it('writes all values of a column in one unit', () => {
+  const write = (name: string, values: number[], unit?: string) =>
+    values.map(createValueFormat(name, values, unit));
+  expect(write('tasks per second', [10 / 1200, 0.5])).toEqual(['30 an hour', '1,800 an hour']);
+  expect(write('tasks per second', [0.845, 1.03])).toEqual(['0.845', '1.03']);
+  expect(write('time', [0.85, 2.2], 's')).toEqual(['0.85 s', '2.2 s']);
+  expect(write('time', [0.02, 1.051], 's')).toEqual(['20 ms', '1,051 ms']);
 });

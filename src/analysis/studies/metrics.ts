@@ -13,7 +13,7 @@ import { messageCounts } from './messageCounts.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
 /** What is needed to display a metric. */
-export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary' | 'better'>;
+export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary' | 'better' | 'cumulative'>;
 
 /** The metrics of a validated scenario by full id: "environment.tokens", "faults.0.crashes", "world.sent". */
 export function metricsOf(scenario: Scenario): Map<string, Measure> {
@@ -36,7 +36,7 @@ export function metricsOf(scenario: Scenario): Map<string, Measure> {
 export function studyMetricsOf(scenario: Scenario): Map<string, Measure> {
   const counts = messageCounts(scenario).map(({ metric, label }): [string, Measure] => [
     metric,
-    { label: `${label} messages`, unit: '', help: 'Messages sent since the start.' },
+    { label: `${label} messages`, unit: '', help: 'Messages sent since the start.', cumulative: true },
   ]);
   return new Map([...metricsOf(scenario), ...counts]);
 }
@@ -69,9 +69,9 @@ export function* readMetrics(
   withheld: readonly string[] = [],
 ): Resumable<Record<string, number>> {
   const all = new Map(metricReaders(world).map(({ info, read }) => [info.id, read]));
-  for (const id of withheld) all.set(id, () => Number.NaN);
   if (wanted.some(isMessageCount))
     for (const { metric, read } of messageCounts(world.scenario)) all.set(metric, () => read(world));
+  for (const id of withheld) all.set(id, () => Number.NaN);
   const ids = [...all.keys()];
   function* readTerm(term: string): Resumable<number> {
     const read = hasMetric(term, ids) ? all.get(resolveMetricId(term, ids)) : undefined;

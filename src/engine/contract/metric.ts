@@ -28,6 +28,11 @@ export interface Metric<S = unknown, V = unknown> extends MetricInfo {
    * ends as done or converged. In any other, `run` and studies give it no value.
    */
   isTimeToFinish?(values: V): boolean;
+  /**
+   * Whether, with these values, it is a share of work that was set in advance, so that stopping early can only lower it.
+   * A study keeps no other metric of a module from a run that ends in a violation.
+   */
+  isShareOfSetWork?(values: V): boolean;
   /** For a count up to an event that need not end the run: whether that event is still to come. It is then no result either. */
   isStillCounting?(state: S, host: Host): boolean;
   /** Replaces `label` if the environment's training task is regression. */
@@ -44,6 +49,7 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
     percentile: _percentile,
     intermittent: _intermittent,
     isTimeToFinish: _isTimeToFinish,
+    isShareOfSetWork: _isShareOfSetWork,
     isStillCounting,
     regressionLabel,
     ...info

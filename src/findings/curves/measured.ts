@@ -88,7 +88,7 @@ function describeSpeedUp(
     unit: '×',
     better: 'more',
     format: (value) => formatQuantity(value, '×'),
-    formatRoughly: (value) => formatRoughly(value, '×'),
+    formatRoughly: subject.formatRoughly && ((value) => formatRoughly(value, '×')),
   });
 }
 

@@ -9,7 +9,7 @@ import { normalizeScenario } from '../../input/scenario.ts';
 import { difference, type Estimate, estimate } from '../../analysis/statistics/interval.ts';
 import { type Holds, holds } from '../../analysis/studies/findings/holds.ts';
 import { type Effect, effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
-import { type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
+import { isFirstDesign, type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
 import { meansAt, type Ranges, settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import { declaredDirection } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
@@ -17,7 +17,7 @@ import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { rejectUnknownOptions } from './knownOptions.ts';
 import { loadSource } from './source.ts';
 import { rejectMixedShares, typedValues } from './typedValues.ts';
-import { study, type StudyOptions } from './study.ts';
+import { type StudyOptions, studyWithLabels } from './study.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
@@ -55,7 +55,7 @@ export interface Comparison {
    */
   holds?: Holds;
   effects?: Effect[];
-  /** Input that was ignored and runs that were cut short. Absent if there is nothing to report. */
+  /** Input that was ignored, and runs that broke or were cut short. Absent if there is nothing to report. */
   warnings?: string[];
 }
 
@@ -103,8 +103,13 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const warnings = new Warnings(options.onWarning);
   const withWarnings = (result: Comparison): Comparison =>
     warnings.list.length > 0 ? { ...result, warnings: warnings.list } : result;
-  const runStudy = (more: Partial<StudyOptions>) =>
-    study({ ...rest, scenario: source, measure: [measure], onWarning: warnings.add, ...more });
+  const runStudy = async (more: Partial<StudyOptions>, nameOf?: (design: string) => string) =>
+    (
+      await studyWithLabels(
+        { ...rest, scenario: source, measure: [measure], onWarning: warnings.add, ...more },
+        nameOf,
+      )
+    ).table;
   const pair = [
     normalizeDesign(scenario, designs[names[0]], warnings),
     normalizeDesign(scenario, designs[names[1]], warnings),
@@ -115,7 +120,10 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     rejectMixedShares(scenarios, path, [(from + Math.min(to, 1)) / 2, to]);
 
   const ablations = partsStudy(scenario, pair);
-  const { rows } = await runStudy({ designs: ablations.designs, vary: {}, seeds });
+  const { rows } = await runStudy(
+    { designs: ablations.designs, vary: {}, seeds },
+    (design) => names[isFirstDesign(design) ? 0 : 1],
+  );
   const { first, second } = selectUnablated(rows, ablations.mechanisms.length, measure);
   const better = givenDirection ?? declaredDirection(measure, scenarios);
   const comparison = {
@@ -124,6 +132,8 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     parts: partsOf(ablations, rows, measure),
     ...(better && { better }),
   };
+  if (Number.isNaN(comparison.difference.mean))
+    warnings.add(`Some runs have no value for ${measure}, so neither design is ahead.`);
   if (!within) return withWarnings(comparison);
 
   async function measureAt(points: ByPath[]): Promise<PairedValues> {

@@ -2,7 +2,6 @@
  * The library's `fit`: selects pairs of a size and a value from a file, a study's table or a list, and fits scaling
  * laws to each group of them. A group is one curve, and ungrouped data is a single group with the name ''.
  */
-import { groups as groupBy } from 'd3';
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { rejectOwnFormat } from '../../document/links/ownFormats.ts';
@@ -25,11 +24,12 @@ import {
 import { allowsAnySign } from '../../analysis/statistics/scaling/laws.ts';
 import type { Measurement } from '../../analysis/statistics/scaling/sizes.ts';
 import { readTextFile } from './source.ts';
+import { readStudyCurve } from './studyCurve.ts';
 import { readHead } from './table/lines.ts';
 import { read, type Table } from './table/read.ts';
 import { looksLikeTable } from './table/reader.ts';
 import { readTraceMeasurements, TRACE_SUMMARY_COMMAND } from './traceMeasurements.ts';
-import { haveResults } from './unfinished.ts';
+import { brokenWarnings } from './warnings.ts';
 
 const MAX_GROUPS = 100;
 /** `MAX_MEASUREMENT_BYTES` is applied to a text's characters, so its file may be this many times as large. */
@@ -96,22 +96,18 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   );
   if (other)
     throw new RangeError(`the study also varies ${other}; expected only ${x} to vary within a design`);
-  // Where some runs have no result, the others are the lucky ones, and would bend the law.
-  const usable = groupBy(own, ({ values }) => values[x]).flatMap(([, atSize]) =>
-    haveResults(study, atSize, y) ? atSize : [],
-  );
-  const skipped = own.length - usable.length;
-  return {
-    x,
-    y,
-    groups: [{ name: '', pairs: usable.map(({ values, measures }) => [Number(values[x]), measures[y]]) }],
-    warnings:
-      skipped > 0
-        ? [
-            `${skipped} of ${own.length} runs were left out, because some runs with their value of ${x} have no result.`,
-          ]
-        : [],
-  };
+  const { pairs, leftOut, rounded } = readStudyCurve(study, own, x, y);
+  const warnings: string[] = [];
+  if (leftOut.length > 0)
+    warnings.push(
+      `${leftOut.length} of ${own.length} runs were left out, because some runs with their value of ${x} have no result.`,
+      ...brokenWarnings(study, own),
+    );
+  if (rounded.length > 0)
+    warnings.push(
+      `The topology rounded the number of agents, so the sizes that ran were fitted: ${listSome(rounded.map(({ asked, ran }) => `${ran} for ${asked}`))}.`,
+    );
+  return { x, y, groups: [{ name: '', pairs }], warnings };
 }
 
 const describeAmbiguity = ({ reason, option, alternatives }: Ambiguity): string =>
@@ -230,6 +226,14 @@ function describeLeftOut({ x, y, groups }: Selected, { law }: LawOptions): strin
  * Throws a RangeError if a column is missing or there are too few sizes.
  */
 export function fit(source: string | Table | readonly Measurement[], options: FitOptions = {}): Fitted {
+  return fitWithValues(source, options).fitted;
+}
+
+/** Like `fit`, and also returns the measured values, which decide the unit of a sentence. */
+export function fitWithValues(
+  source: string | Table | readonly Measurement[],
+  options: FitOptions,
+): { fitted: Fitted; values: number[] } {
   if (options.kind !== undefined) requireOne('kind', options.kind, valueKinds);
   const selected = select(source, options);
   const { x, y, groups, warnings } = selected;
@@ -242,7 +246,7 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
   const { name, ...first } = fits[0];
   const comparison = compareSpeedups(groups, kind, x);
   const isGrouped = name !== '';
-  return {
+  const fitted = {
     x,
     y,
     kind,
@@ -251,4 +255,5 @@ export function fit(source: string | Table | readonly Measurement[], options: Fi
     ...(comparison && { comparison }),
     warnings,
   };
+  return { fitted, values: groups.flatMap(({ pairs }) => pairs.map(([, value]) => value)) };
 }

@@ -9,17 +9,17 @@ import type { Design } from '../../content/questions/question.ts';
 import { withAgentNames } from '../../engine/contract/agentNames.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { readProcess, settleSeconds } from '../../engine/contract/processSteps.ts';
-import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { agentNames } from '../../engine/kernel/recording/descriptions.ts';
 import type { World } from '../../engine/kernel/world.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
 import type { ImportReport } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
-import { listUnfinished } from '../../engine/kernel/outcome.ts';
+import { listUnfinished, verdictOf } from '../../engine/kernel/outcome.ts';
 import { metricsOf, readMetrics } from '../../analysis/studies/metrics.ts';
 import { patched } from '../../analysis/studies/patched.ts';
 import { simulate } from '../../analysis/studies/executeRun.ts';
+import { hasBroken } from '../../analysis/studies/stoppedRuns.ts';
 import type { ByPath } from '../../analysis/studies/study.ts';
 import { selectedDesign } from '../../content/questions/setting.ts';
 import { rejectValue } from '../../engine/contract/values.ts';
@@ -48,13 +48,13 @@ export interface Outcome {
   seed: number;
   /** The final state, such as "converged". "time" means that the duration elapsed, "events" that the work limit was hit. */
   ended: string;
-  /** The simulated second at which the work limit stopped the run, if it did. The metrics are those of that moment. */
+  /** The simulated second at which the run broke or reached the work limit, if it did. The metrics are those of that moment. */
   stoppedAt?: number;
   /** All metrics by full name, such as "world.sent". One without a value, such as the time to finish unfinished work, is NaN. */
   measures: Readonly<Record<string, number>>;
   /** What was migrated or ignored when the link or file was opened, and which overrides a pinned run did not take. */
   notices?: readonly string[];
-  /** Warnings about imported data, the simulation and the work limit. Absent if there are none. */
+  /** Warnings about imported data, the simulation and why it stopped. Absent if there are none. */
   warnings?: readonly string[];
   /** Results of the pinned runs of the link or file. Absent if it has none. */
   pinned?: readonly (Outcome & { label: string })[];
@@ -125,10 +125,15 @@ function describeWarmUp({ environment, agents }: Scenario): string {
   return `The run ended during its warm-up of ${seconds} simulated seconds, so its output is not that of a long run. Run it for longer, as with --seconds ${10 * seconds}, and read the output after warm-up.`;
 }
 
-/** The run's warnings, and the violated invariant if a user's program took part. */
-function listWarnings(world: World, scenario: Scenario): string[] {
+const elapsedIn = ({ now }: World): number => Number(now.toPrecision(4));
+
+/** The run's warnings, and what happened if it broke. */
+function listWarnings(world: World, isBroken: boolean): string[] {
   const warnings = [...world.warnings];
-  if (world.verdict && programsOf(scenario).length > 0) warnings.push(world.verdict.text);
+  if (isBroken)
+    warnings.push(
+      `The run stopped after ${elapsedIn(world)} simulated seconds, and its metrics cover only that time. ${verdictOf(world).text}`,
+    );
   return warnings.map((text) => withAgentNames(text, agentNames(world)));
 }
 
@@ -148,9 +153,10 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
     const ids = [...metricsOf(complete).keys()];
     return { ...end, unfinished: withheld, measures: yield* readMetrics(end.world, ids, withheld) };
   });
-  warnings.addAll(listWarnings(world, complete));
+  const isBroken = hasBroken(options, ended);
+  warnings.addAll(listWarnings(world, isBroken));
   if (ended === 'events') {
-    const elapsed = Number(world.now.toPrecision(4));
+    const elapsed = elapsedIn(world);
     const progress = seconds === undefined ? elapsed : `${elapsed} of ${seconds}`;
     warnings.add(`The work limit cut the run short after ${progress} simulated seconds. ${RAISE_LIMIT_HINT}`);
   }
@@ -166,7 +172,7 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
     outcome: {
       seed,
       ended,
-      ...(ended === 'events' && { stoppedAt: world.now }),
+      ...((isBroken || ended === 'events') && { stoppedAt: world.now }),
       measures,
       ...(warnings.list.length > 0 && { warnings: warnings.list }),
     },

@@ -1,10 +1,9 @@
-/**
- * A table from before release 0.15 holds the values so far of a run that stopped early, where today's has none. They
- * must not pass for results.
- */
+/** A table from an earlier release holds the values so far of a run that stopped early. They must not pass for results. */
+import { rollup } from 'd3';
 import { hasMetric, resolveMetricId, studyMetricsOf, termsOf } from '../../analysis/studies/metrics.ts';
 import { scenarioOf } from '../../analysis/studies/plan.ts';
-import { type Cell, namesFor, type Row, type Study } from '../../analysis/studies/study.ts';
+import { listStoppedMetrics } from '../../analysis/studies/stoppedRuns.ts';
+import { namesFor, type Row, type Study } from '../../analysis/studies/study.ts';
 import { migrateScenario } from '../../document/links/migrations/index.ts';
 import type { catalog } from '../../engine/catalog.ts';
 import type { Module } from '../../engine/contract/module.ts';
@@ -22,18 +21,25 @@ function listTimesToFinish(scenario: Scenario): string[] {
   return single.flatMap((family) => (scenario[family] ? idsOf(family, scenario[family]) : []));
 }
 
-/** Whether one of the study's metrics is a time to finish in a cell, or a ratio with one. */
-function isTimeToFinish(study: Study, cell: Cell, metric: string): boolean {
-  const scenario = completeScenario(migrateScenario(scenarioOf(study, cell)));
-  const times = listTimesToFinish(scenario);
+/** The study's metrics that have no value in a run of this row's cell that ended as it did. */
+function listLacking(study: Study, row: Row): string[] {
+  if (FINISHED.includes(row.ended)) return [];
+  const scenario = completeScenario(migrateScenario(scenarioOf(study, row)));
+  const lacking = [...listTimesToFinish(scenario), ...listStoppedMetrics(study, row.ended, scenario)];
   const all = [...studyMetricsOf(scenario).keys()];
-  const name = namesFor(study, cell.design)[study.measure.indexOf(metric)];
-  return termsOf(name).some((term) => hasMetric(term, all) && times.includes(resolveMetricId(term, all)));
+  const isLacking = (term: string): boolean =>
+    hasMetric(term, all) && lacking.includes(resolveMetricId(term, all));
+  const names = namesFor(study, row.design);
+  return study.measure.filter((_, i) => termsOf(names[i]).some(isLacking));
 }
 
-/** Whether every one of a cell's rows has a result for a metric. */
-export function haveResults(study: Study, rows: readonly Row[], metric: string): boolean {
-  if (rows.some(({ ended, measures }) => ended === 'events' || !Number.isFinite(measures[metric])))
-    return false;
-  return rows.every(({ ended }) => FINISHED.includes(ended)) || !isTimeToFinish(study, rows[0], metric);
+/** The rows as this release writes them, with NaN for each value that a run does not have. */
+export function withoutUnfinished(study: Study, rows: readonly Row[]): Row[] {
+  const keyOf = ({ design, values, ended }: Row): string => JSON.stringify([design, values, ended]);
+  const lacking = rollup(
+    rows,
+    ([first]) => Object.fromEntries(listLacking(study, first).map((name) => [name, Number.NaN])),
+    keyOf,
+  );
+  return rows.map((row) => ({ ...row, measures: { ...row.measures, ...lacking.get(keyOf(row)) } }));
 }

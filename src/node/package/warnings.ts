@@ -1,3 +1,5 @@
+import { groups } from 'd3';
+import { hasBroken } from '../../analysis/studies/stoppedRuns.ts';
 import type { Row, Study } from '../../analysis/studies/study.ts';
 
 export const RAISE_LIMIT_HINT = 'Raise the limit with --max-events (maxEvents in the library).';
@@ -10,6 +12,26 @@ export const describeCutShort = (count: number, total: number): string =>
 export function cutShortWarnings(rows: readonly Row[]): string[] {
   const count = rows.filter(({ ended }) => ended === 'events').length;
   return count > 0 ? [describeCutShort(count, rows.length)] : [];
+}
+
+/** A warning for each design with runs that broke. `nameOf` gives the name by which the user knows a design. */
+export function brokenWarnings(
+  study: Study,
+  rows: readonly Row[],
+  nameOf = (design: string) => design,
+): string[] {
+  const designs = groups(rows, ({ design }) => nameOf(design));
+  return designs.flatMap(([name, own]) =>
+    groups(
+      own.filter(({ ended }) => hasBroken(study, ended)),
+      ({ ended }) => ended,
+    ).map(([ended, broken]) => {
+      const runs = `${broken.length} of ${own.length} runs${designs.length > 1 ? ` of "${name}"` : ''}`;
+      return ended === 'violated'
+        ? `${runs} stopped early, because safety was violated or a model diverged. What they had measured until then is no result.`
+        : `${runs} diverged and stopped early, so they have no totals. Give all runs one duration with --seconds (seconds in the library).`;
+    }),
+  );
 }
 
 /** A warning if the time ran out before the study's first metric had a value. */

@@ -1,9 +1,11 @@
 /** Fitted laws in words. */
+import { extent } from 'd3';
 import { formatFixed, formatNumber, formatQuantity } from '../../../engine/contract/format.ts';
 import { SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
 import type { Bounded } from '../regression.ts';
 import type { LawFit } from './candidate.ts';
 import type { ScalingFit } from './fit.ts';
+import { contradictsExponent } from './laws.ts';
 
 export const RANKING_NOTE =
   'Error is the root mean square miss. Each parameter costs a penalty, and a law that only imitates another or contradicts the data comes last.';
@@ -14,14 +16,19 @@ export const formatBounded = (
   format: (value: number) => string = formatNumber,
 ): string => `${format(value)} (${format(low)} to ${format(high)})`;
 
-/** A value of the column `name`. A slow rate per second is given as people count it, such as "30 an hour". */
-export function formatSlowRate(
-  value: number,
+/**
+ * Writes values of the column `name` in one unit, which suits its measured `values`. A slow rate per second is given as
+ * people count it, such as "30 an hour".
+ */
+export function createValueFormat(
   name: string,
-  format: (value: number) => string = formatNumber,
-): string | undefined {
-  if (!/(?: per second|\/s)$/.test(name) || !(Math.abs(value) < 1)) return undefined;
-  return `${format(SECONDS_PER_HOUR * value)} an hour`;
+  values: readonly number[],
+  unit = '',
+): (value: number) => string {
+  const [smallest = 1, largest = 1] = extent(values, (value) => Math.abs(value) || undefined);
+  if (/(?: per second|\/s)$/.test(name) && largest < 1)
+    return (value) => `${formatNumber(SECONDS_PER_HOUR * value)} an hour`;
+  return (value) => formatQuantity(value, unit, 3, Math.sqrt(smallest * largest));
 }
 
 const formatExponent = (value: number): string => formatFixed(value);
@@ -130,7 +137,8 @@ function describeExponent({ law, parameters }: LawFit, slope: Bounded): string[]
     const half = (slope.high - slope.low) / 2;
     return [`exponent ${formatBounded({ value, low: value - half, high: value + half }, formatExponent)}`];
   }
-  // A large constant flattens a line on logarithmic axes, and its exponent would then seem to contradict the law.
+  // A large constant flattens a curve on logarithmic axes, and its exponent would then seem to contradict the law.
   if (law === 'linear' && Math.abs(slope.value - 1) > NEAR_POWER) return [];
+  if (contradictsExponent(law, slope)) return [];
   return [`exponent ${formatBounded(slope, formatExponent)}`];
 }

@@ -9,7 +9,15 @@ import type { Bounded } from '../regression.ts';
 import { type Candidate, fitLaw, type LawFit, type Method, PENALTY, type View, views } from './candidate.ts';
 import { fitExponent } from './exponent.ts';
 import { forecast, type Prediction } from './forecast.ts';
-import { allLaws, allowsAnySign, growthLaws, type LawId, lawIds, plateauLaws } from './laws.ts';
+import {
+  allLaws,
+  allowsAnySign,
+  contradictsExponent,
+  growthLaws,
+  type LawId,
+  lawIds,
+  plateauLaws,
+} from './laws.ts';
 import { changesWithEachDoubling, type Shape, shapeOfSizes } from './shape.ts';
 import { type Bounds, logLogSlope, type Measurement, poolSizes, type Size } from './sizes.ts';
 
@@ -297,7 +305,7 @@ function rankCandidates(candidates: readonly Candidate[]): Candidate[] {
 function judgeBest(
   ranked: readonly Candidate[],
   sizes: readonly Size[],
-  shape: Shape,
+  { shape, exponent }: Pick<ScalingFit, 'shape' | 'exponent'>,
   { kind = 'rate', law: namedLaw }: FitOptions,
 ): { verdict: ScalingFit['verdict']; rivals: Candidate[] } {
   const [best, ...others] = ranked;
@@ -307,6 +315,9 @@ function judgeBest(
   if (missesData || (!namedLaw && !best.isGenuine)) return { verdict: 'none', rivals: [] };
   const rivals = findRivals(ranked, sizes, kind);
   if (rivals.length > 0) return { verdict: 'ambiguous', rivals };
+  // A constant flattens the slope of any law, but only an exact fit shows that a constant is the reason.
+  if (contradictsExponent(best.fit.law, exponent) && best.fit.error > MAX_EXACT_ERROR)
+    return { verdict: 'none', rivals: [] };
   // Noise that hides a trend does not show that there is none.
   if (!namedLaw && shape.trend === 'unclear' && best.fit.error > MAX_ERROR)
     return { verdict: others.length > 0 ? 'ambiguous' : 'none', rivals: others.slice(0, 1) };
@@ -332,7 +343,7 @@ function rankLaws(sizes: readonly Size[], options: FitOptions): ScalingFit | nul
   const [best, ...others] = ranked;
   if (!best) return null;
 
-  const { verdict, rivals } = judgeBest(ranked, sizes, shape, options);
+  const { verdict, rivals } = judgeBest(ranked, sizes, { shape, exponent }, options);
   const close = others.filter((one) => rivals.includes(one) || isCloseTo(best, one));
   const stated = centreConstant(best, sizes);
   // Without an exponent, some values are not positive, and a named law may have left them out.

@@ -4,6 +4,7 @@
  * `Law.parameters`.
  */
 import {
+  type Bounded,
   fitLinear,
   fitNonlinear,
   minimize,
@@ -38,6 +39,24 @@ export interface Law {
   turn?(parameters: readonly number[]): number | undefined;
   /** It can also fit values of zero or less. */
   allowsAnySign?: boolean;
+}
+
+/** An exponent is stated with two decimals. */
+const EXPONENT_ROUNDING = 0.005;
+/** The range of slopes on logarithmic axes that a law's name promises, if it names a power of n. */
+const NAMED_EXPONENTS: Partial<Record<LawId, readonly [number, number]>> = {
+  nlogn: [1, 2],
+  quadratic: [2, 2],
+  cubic: [3, 3],
+};
+
+/** Whether the interval of the measured exponent excludes the one in the law's name. */
+export function contradictsExponent(law: LawId, exponent?: Bounded): boolean {
+  const [least, most] = NAMED_EXPONENTS[law] ?? [-Infinity, Infinity];
+  return (
+    exponent !== undefined &&
+    (exponent.high < least - EXPONENT_ROUNDING || exponent.low > most + EXPONENT_ROUNDING)
+  );
 }
 
 /** A cost may leave out this many agents, as n − 1 leaves out the sender. */

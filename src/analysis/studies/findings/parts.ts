@@ -30,6 +30,9 @@ export interface Part extends Interval {
 
 const designName = (side: 'first' | 'second', subset: number): string => `${side} ${subset}`;
 
+/** Whether a design of the ablation is a variation of the first of the two that are compared. */
+export const isFirstDesign = (name: string): boolean => name.startsWith('first ');
+
 /** The settings that switch a mechanism off, except those that the scenario lacks or already has. */
 function switchesFor(scenario: unknown, { off }: Mechanism): [path: string, value: Value][] {
   return Object.entries(off).filter(([path, value]) => {

@@ -1,13 +1,13 @@
 import { type ReactNode, useMemo } from 'react';
 import type { MeasuredData, ScalingSettings } from '../../../content/schema/document.ts';
 import { say } from '../../../content/examples/finding.ts';
-import { formatSlowRate } from '../../../analysis/statistics/scaling/describe.ts';
+import { createValueFormat } from '../../../analysis/statistics/scaling/describe.ts';
 import { MIN_SIZES } from '../../../analysis/statistics/scaling/fit.ts';
 import { describeParts } from '../../../analysis/studies/scaling/causeSentences.ts';
 import { describePrediction, type Subject } from '../../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
-import { detailOf } from '../../../input/measurements/table.ts';
-import { capitalize, formatCount, formatNumber, formatQuantity, formatRoughly } from '../../common/format.ts';
+import { detailOf, numbersOf } from '../../../input/measurements/table.ts';
+import { capitalize, formatCount, formatNumber } from '../../common/format.ts';
 import type { ColouredCurve } from './draw/series.ts';
 import { sizeAxis } from './LawChart.tsx';
 import { LawDisplay } from './LawDisplay.tsx';
@@ -57,8 +57,8 @@ function subjectOfData(data: MeasuredData): Subject {
     better: data.kind === 'rate' || data.kind === 'score' ? 'more' : 'less',
     unit,
     isMeasured: true,
-    format: (value) => formatSlowRate(value, data.y) ?? formatQuantity(value, unit),
-    formatRoughly: (value) => formatSlowRate(value, data.y, formatRoughly) ?? formatRoughly(value, unit),
+    // Without `formatRoughly`, since two digits would turn 1,051 and 1,049 into 1,100 and 1,000.
+    format: createValueFormat(data.y, numbersOf(data, data.y), unit),
     formatSize: (n) =>
       isPlural ? `${formatNumber(n)} ${inSentence(sizeName)}` : `${sizeName} = ${formatNumber(n)}`,
   };

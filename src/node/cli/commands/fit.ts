@@ -1,11 +1,11 @@
 import { type Command, Option } from 'commander';
-import { formatFixed, formatNumber } from '../../../engine/contract/format.ts';
-import { type CurveFit, fit, type FitOptions, type Fitted } from '../../package/fit.ts';
+import { formatFixed } from '../../../engine/contract/format.ts';
+import { type CurveFit, type FitOptions, type Fitted, fitWithValues } from '../../package/fit.ts';
 import {
+  createValueFormat,
   describeParameters,
   describeVerdict,
   formatBounded,
-  formatSlowRate,
   RANKING_NOTE,
 } from '../../../analysis/statistics/scaling/describe.ts';
 import { valueKinds } from '../../../analysis/statistics/scaling/fit.ts';
@@ -19,9 +19,8 @@ Examples:
   murmuration fit runs.csv --y world.sent --json
   murmuration trace runs/ --group-by agents --json > runs.json && murmuration fit runs.json --y cost`;
 
-function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted): string {
+function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted, format: (value: number) => string): string {
   const { points, fits, prediction } = fitted;
-  const format = (value: number): string => formatSlowRate(value, y) ?? formatNumber(value);
   const rows = fits.map(({ law, formula, error, parameters }) => [
     law,
     formula,
@@ -39,9 +38,10 @@ function formatCurve(fitted: CurveFit, { x, y, kind }: Fitted): string {
   ].join('\n');
 }
 
-function formatFits(fitted: Fitted): string {
-  const curves = fitted.groups?.map((group) => `${group.name}\n${formatCurve(group, fitted)}`) ?? [
-    formatCurve(fitted, fitted),
+function formatFits(fitted: Fitted, values: readonly number[]): string {
+  const format = createValueFormat(fitted.y, values);
+  const curves = fitted.groups?.map((group) => `${group.name}\n${formatCurve(group, fitted, format)}`) ?? [
+    formatCurve(fitted, fitted, format),
   ];
   return [...(fitted.comparison ? [fitted.comparison] : []), ...curves, RANKING_NOTE].join('\n\n');
 }
@@ -65,8 +65,8 @@ export function addFit(program: Command): void {
     .option('--json', 'print JSON')
     .addHelpText('after', HELP)
     .action((file: string, { json, ...options }: FitOptions & { json?: boolean }) => {
-      const fitted = fit(file, options);
+      const { fitted, values } = fitWithValues(file, options);
       for (const warning of fitted.warnings) printWarning(warning);
-      console.log(json ? JSON.stringify(fitted, null, 2) : formatFits(fitted));
+      console.log(json ? JSON.stringify(fitted, null, 2) : formatFits(fitted, values));
     });
 }

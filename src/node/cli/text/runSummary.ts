@@ -19,9 +19,11 @@ const collectMetrics = (runs: readonly RunDetails[]): Map<string, Measure> =>
   new Map(runs.flatMap(({ scenario }) => [...metricsOf(scenario)]));
 
 function nameColumn(run: RunDetails, isAlone: boolean): string {
-  const { stoppedAt } = run.outcome;
+  const { ended, stoppedAt } = run.outcome;
   const name = isAlone ? 'value' : labelOf(run);
-  return stoppedAt === undefined ? name : `${name} (cut short at ${formatSummaryValue(stoppedAt)} s)`;
+  return stoppedAt === undefined
+    ? name
+    : `${name} (${ended === 'events' ? 'cut short' : 'stopped'} at ${formatSummaryValue(stoppedAt)} s)`;
 }
 
 function formatMetrics(runs: readonly RunDetails[]): string {

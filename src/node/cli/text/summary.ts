@@ -19,6 +19,7 @@ import { fitIfPossible } from '../../../analysis/statistics/scaling/fit.ts';
 import { type Border, bordersOf, finer } from '../../../analysis/studies/findings/borders.ts';
 import { estimate } from '../../../analysis/statistics/interval.ts';
 import { type Point, pointOf } from '../../../analysis/studies/point.ts';
+import { countAgents, readStudyCurve } from '../../package/studyCurve.ts';
 import { DEFAULT_DESIGN, type DesignLabels } from '../../package/studyOptions.ts';
 import { abbreviate, formatColumns, formatInterval } from './columns.ts';
 import { describeMetric, listModules, sharedItems } from './labels.ts';
@@ -51,8 +52,14 @@ function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels)
 
 const designLabel = (design: string): string => (design === DEFAULT_DESIGN ? 'default' : design);
 
-const hasValues = (rows: readonly Row[], metric: string): boolean =>
-  rows.every(({ measures }) => Number.isFinite(measures[metric]));
+/** A cell's value of a varied path, and the number of agents that ran if the topology rounded it. */
+function formatVaried(study: Study, cell: Cell, path: string): string {
+  const value = cell.values[path];
+  const ran = path === 'agents' ? countAgents(study, cell) : value;
+  return value === undefined || ran === value
+    ? abbreviate(String(value ?? ''))
+    : `${String(value)} (ran ${String(ran)})`;
+}
 
 /** There is no mean unless every run has a value. That of the others, such as the runs that finished, would be biased. */
 function formatMean(rows: readonly Row[], metric: string, isBinary: boolean): string {
@@ -74,7 +81,7 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
     .filter(({ group }) => group.length > 0);
   const paths = [...new Set(cells.flatMap(({ values }) => Object.keys(values)))];
   const lines = groups.map(({ cell, group }) => [
-    ...paths.map((path) => abbreviate(String(cell.values[path] ?? ''))),
+    ...paths.map((path) => formatVaried(study, cell, path)),
     designLabel(cell.design),
     String(group.length),
     countEnds(group),
@@ -89,7 +96,7 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
     ...describeTransitions(study, cells, points),
     ...describeScaling(
       study,
-      groups.map(({ group }) => group),
+      groups.flatMap(({ group }) => group),
       percentMetrics,
     ),
   ].join('\n');
@@ -127,11 +134,13 @@ function describeTransitions(study: Study, cells: readonly Cell[], points: reado
 }
 
 /** The cells for one metric of one design: its exponent, the interval and the best law. Null without a fit. */
-function tabulateFit(groups: readonly Row[][], design: string, metric: string): string[] | null {
-  const pairs = groups
-    .filter((rows) => rows[0].design === design && hasValues(rows, metric))
-    .flat()
-    .map(({ values, measures }): [number, number] => [Number(values.agents), measures[metric]]);
+function tabulateFit(study: Study, rows: readonly Row[], design: string, metric: string): string[] | null {
+  const { pairs } = readStudyCurve(
+    study,
+    rows.filter((row) => row.design === design),
+    'agents',
+    metric,
+  );
   const fit = fitIfPossible(pairs, guessKind(metric.split('.').at(-1) ?? metric));
   if (!fit?.exponent) return null;
   const { value, low, high } = fit.exponent;
@@ -147,16 +156,13 @@ function tabulateFit(groups: readonly Row[][], design: string, metric: string): 
 }
 
 /** Fits how each metric scales with the number of agents, given at least three sizes. Percentages are left out. */
-function describeScaling(
-  { vary, measure }: Study,
-  groups: readonly Row[][],
-  percentMetrics: readonly string[],
-): string[] {
+function describeScaling(study: Study, rows: readonly Row[], percentMetrics: readonly string[]): string[] {
+  const { vary, measure } = study;
   if (Object.keys(vary).join() !== 'agents') return [];
-  const designs = [...new Set(groups.map(([{ design }]) => design))];
+  const designs = [...new Set(rows.map(({ design }) => design))];
   const metrics = measure.filter((name) => !percentMetrics.includes(name));
   const lines = designs
-    .flatMap((design) => metrics.map((metric) => tabulateFit(groups, design, metric)))
+    .flatMap((design) => metrics.map((metric) => tabulateFit(study, rows, design, metric)))
     .filter((line) => line !== null);
   return lines.length > 0
     ? ['', formatColumns([['design', 'metric', 'scaling', 'exponent 95% CI', 'best fit'], ...lines])]

@@ -7,6 +7,7 @@ import { countOf, listSome } from '../../../input/report.ts';
 import { runOf } from '../../../analysis/studies/progress.ts';
 import type { Cell, Row } from '../../../analysis/studies/study.ts';
 import type { Runner } from '../../../analysis/studies/thread.ts';
+import { withoutUnfinished } from '../unfinished.ts';
 import { checkOutputPath } from './format.ts';
 import { findStudyDifference, type Header } from './header.ts';
 import { loadTable } from './read.ts';
@@ -112,7 +113,7 @@ export async function prepareResume(
 
   const engines = new Set(header.previousEngines);
   if (header.engine !== requested.engine && rows.length > 0) {
-    const sample = sampleRows(rows, cellCount);
+    const sample = withoutUnfinished(requested.study, sampleRows(rows, cellCount));
     const change = await findChangedResult(requested, sample, context);
     if (change !== null)
       refuse(`results have changed since version ${header.murmuration}, engine ${header.engine} (${change})`);

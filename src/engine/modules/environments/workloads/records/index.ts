@@ -129,6 +129,7 @@ export const records = defineEnvironment<typeof params, State>({
       unit: '%',
       help: 'Percentage of commands that every honest running replica has applied in the same order.',
       better: 'more',
+      isShareOfSetWork: ({ limit }) => limit > 0,
       read: (state, host, { limit }) =>
         percent(countFullyReplicated(state, host), Math.max(state.arrived, limit)),
     },
