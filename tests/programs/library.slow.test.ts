@@ -33,7 +33,10 @@ it('a failed program is an error, and a broken property is a result', () => {
   );
   expect(run(withProtocol('agent({ init() { me.lead(1); } });'))).toMatchObject({
     ended: 'violated',
-    warnings: ['Election safety: Agents 0 and 1 both lead term 1.'],
+    warnings: [
+      'Election safety: Agents 0 and 1 both lead term 1.',
+      expect.stringContaining('after 0 simulated seconds'),
+    ],
   });
 });
 

@@ -132,7 +132,8 @@ function listWarnings(world: World, isBroken: boolean): string[] {
   const warnings = [...world.warnings];
   if (isBroken)
     warnings.push(
-      `The run stopped after ${elapsedIn(world)} simulated seconds, and its metrics cover only that time. ${verdictOf(world).text}`,
+      verdictOf(world).text,
+      `The run stopped there, after ${elapsedIn(world)} simulated seconds, and its metrics cover only that time.`,
     );
   return warnings.map((text) => withAgentNames(text, agentNames(world)));
 }

@@ -38,7 +38,8 @@ describe('a run that ends in a violation', () => {
     expect(stoppedAt).toBe(measures['world.seconds']);
     expect(stoppedAt).toBeLessThan(10);
     expect(warnings).toEqual([
-      expect.stringMatching(/stopped after [\d.]+ simulated seconds.*Divergence.*in round \d/),
+      expect.stringMatching(/^Divergence.*in round \d/),
+      expect.stringMatching(/after [\d.]+ simulated seconds/),
     ]);
   });
 
