@@ -2,11 +2,15 @@
  * Plans a scaling study from what a scenario's modules declare in their `scaling` hooks. `planScaling` lists what
  * can be measured, and `planAxis` prepares one measure along one axis.
  */
+import { range } from 'd3';
 import type { Learner } from '../../engine/contract/learner.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { PROGRAM_ID, type ProgramModule } from '../../engine/contract/program.ts';
 import type { Breakdown, Scaling, ScalingMeasure } from '../../engine/contract/scaling.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import { MAX_STUDY_AGENTS } from '../../engine/contract/session.ts';
+import type { Topology } from '../../engine/contract/topology.ts';
+import { resolveModule } from '../../engine/programs.ts';
 import { graphSizeOf } from '../../engine/scenario/excess.ts';
 import { countsByOutcome, countsByType, type MessageCount, modulesOf } from './messageCounts.ts';
 import { metricsOf, studyMetricsOf } from './metrics.ts';
@@ -107,6 +111,14 @@ function listFallbackMeasures(
   return (primary.length > 0 ? primary : metrics).slice(0, MAX_FALLBACK_MEASURES).map(measureOfMetric);
 }
 
+/** The sizes up to the page's limit that the topology leaves as they are. Undefined if it rounds none, or has only one. */
+function listPossibleSizes(scenario: Scenario): number[] | undefined {
+  const { size } = resolveModule('topology', scenario.topology) as Topology;
+  if (!size || scenario.topology.id === 'given') return undefined;
+  const sizes = range(1, MAX_STUDY_AGENTS + 1).filter((n) => size(n, scenario.topology) === n);
+  return sizes.length > 1 && sizes.length < MAX_STUDY_AGENTS ? sizes : undefined;
+}
+
 /** Combines what the modules of a validated scenario declare about scaling. */
 export function planScaling(scenario: Scenario): ScalingPlan {
   const declared = declarationsOf(scenario);
@@ -145,6 +157,7 @@ export function planScaling(scenario: Scenario): ScalingPlan {
     metrics,
     sizes: firstDeclared('sizes') ?? DEFAULT_SIZES,
     agents: graphSizeOf(scenario).n,
+    possibleSizes: listPossibleSizes(scenario),
     sizeForm: firstDeclared('sizeForm'),
     sizeless: firstDeclared('sizeless'),
     work: describeWork(scenario, firstDeclared('work')),
