@@ -2,23 +2,32 @@ import { X } from 'lucide-react';
 import { type ReactNode, useEffect } from 'react';
 import { useStore } from 'zustand';
 import { DownloadProgress } from './DownloadProgress.tsx';
-import { dismissNotice, type Notice, noticeStore } from './store/notices.ts';
+import { dismissNotice, type Notice, type NoticeAction, noticeStore } from './store/notices.ts';
 
 const MIN_VISIBLE_MS = 5000;
 const READING_MS_PER_CHARACTER = 60;
 
 function NoticeItem({ notice }: { notice: Notice }): ReactNode {
-  const { id, text, tone, action } = notice;
+  const { id, text, tone, action, choices } = notice;
   useEffect(() => {
-    if (notice.tone === 'error' || notice.action) return;
+    if (notice.tone === 'error' || notice.action || notice.choices) return;
     const delay = MIN_VISIBLE_MS + notice.text.length * READING_MS_PER_CHARACTER;
     const timer = setTimeout(() => dismissNotice(notice.id), delay);
     return () => clearTimeout(timer);
   }, [notice]);
-  const runAction = (): void => {
-    dismissNotice(id);
-    action?.run();
-  };
+  const buttonFor = ({ label, run }: NoticeAction): ReactNode => (
+    <button
+      key={label}
+      type="button"
+      className="button"
+      onClick={() => {
+        dismissNotice(id);
+        run();
+      }}
+    >
+      {label}
+    </button>
+  );
   const dismiss = (): void => {
     dismissNotice(id);
     notice.onDismiss?.();
@@ -26,14 +35,11 @@ function NoticeItem({ notice }: { notice: Notice }): ReactNode {
   return (
     <div className="shell-notice" role={tone === 'error' ? 'alert' : undefined}>
       <p>{text}</p>
-      {action && (
-        <button type="button" className="button" onClick={runAction}>
-          {action.label}
-        </button>
-      )}
+      {action && buttonFor(action)}
       <button type="button" className="icon-button" aria-label="Dismiss" onClick={dismiss}>
         <X />
       </button>
+      {choices && <div className="shell-choices">{choices.map(buttonFor)}</div>}
     </div>
   );
 }

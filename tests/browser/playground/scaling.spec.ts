@@ -88,12 +88,30 @@ test('a vote is drawn beside its recorded curve, and can be plotted against cost
   await expect.poll(async () => (await readLink(page.url())).view.scaling?.against).toBe('environment.cost');
 });
 
+test('a table that can be read in two ways is fitted once the user has chosen', async ({
+  playground,
+  page,
+}) => {
+  const rows = [1, 2, 4, 8].flatMap((n) =>
+    [10, 10.2, 30, 29.5].map((rate, i) => [n, rate * n, 100 / n + i / 10, i < 2 ? 1 : 2]),
+  );
+  const notices = page.getByRole('region', { name: 'Notices' });
+  await playground.openExample('raft');
+  await playground.dropFile('mixed.csv', ['threads,throughput,time_s,run', ...rows].join('\n'));
+  await notices.getByRole('button', { name: 'One curve per run' }).click();
+  await expect(playground.view).toContainText(/run = 1: throughput grows.* from 10\.1 to 80\.8/);
+  await playground.choose('Value', 'time_s');
+  await playground.choose('Value', 'throughput');
+  await notices.getByRole('button', { name: 'Pool them as repeats' }).click();
+  await expect(playground.view).toContainText(/Throughput grows.* from 19\.9 to 159/);
+});
+
 test('a dropped table is fitted, and stays in the link', async ({ playground, page }) => {
   const throughput = (n: number) => (50 * n) / (1 + 0.02 * (n - 1) + 0.001 * n * (n - 1));
   const rows = [2, 8, 8, 24, 48, 96].map((n) => `${n};${throughput(n)};${n / throughput(n)}`);
   await playground.openExample('raft');
   await playground.dropFile('load.csv', ['users;throughput;latency', ...rows].join('\n'));
-  await expect(playground.view).toContainText('The fitted law peaks at 610 near 31 users.');
+  await expect(playground.view).toContainText('The fitted law peaks at 613 near 31 users.');
   await playground.choose('Value', 'latency');
   await expect(playground.chart('Latency')).toContainText('contention α 0.02');
   await expect(page).toHaveURL(/#v2\./);

@@ -1,12 +1,19 @@
 import { createStore } from 'zustand/vanilla';
 
-/** A message shown over the page. Errors and notices with an action stay until they are dismissed. */
+export interface NoticeAction {
+  label: string;
+  run(): void;
+}
+
+/** A message shown over the page. Errors and notices with an action or choices stay until they are dismissed. */
 export interface Notice {
   /** A new notice replaces the one with the same id. */
   id: string;
   text: string;
   tone?: 'info' | 'error';
-  action?: { label: string; run(): void };
+  action?: NoticeAction;
+  /** The answers to a question, in place of one action. */
+  choices?: readonly NoticeAction[];
   /** Called if the user closes the notice without taking its action. */
   onDismiss?(): void;
 }

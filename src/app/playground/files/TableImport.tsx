@@ -1,6 +1,7 @@
 import type { ReactNode } from 'react';
 import { findLayout } from '../../../input/attempts/layout.ts';
 import { readAttemptFiles } from '../../../input/attempts/table.ts';
+import { findQuestion } from '../../../input/measurements/question.ts';
 import { countOf } from '../../../input/report.ts';
 import { previewTable, type TablePreview as Preview } from '../../../input/tables/cells.ts';
 import { openEvaluation } from '../../common/store/dialogs.ts';
@@ -38,6 +39,12 @@ async function previewMeasurements(file: File): Promise<Outcome> {
   };
 }
 
+/** A table that needs an answer can still be imported, and the question is then asked. */
+function previewQuestion(error: unknown): Outcome {
+  if (!findQuestion(error)) throw error;
+  return { roles: new Map(), summary: 'The table can be read in several ways, and you will be asked which.' };
+}
+
 async function previewEvaluation(file: File): Promise<Outcome> {
   if (file.size > MAX_PREVIEW_BYTES)
     return { roles: new Map(), summary: 'The file is too large for a preview.' };
@@ -63,7 +70,7 @@ export function TableImport({
 }): ReactNode {
   const controller = useController();
   const { value, error, isCurrent } = useAsync(kind, () =>
-    (kind === 'evaluation' ? previewEvaluation : previewMeasurements)(file),
+    kind === 'evaluation' ? previewEvaluation(file) : previewMeasurements(file).catch(previewQuestion),
   );
   const outcome = isCurrent && !error ? value : undefined;
   const apply = (): void => {

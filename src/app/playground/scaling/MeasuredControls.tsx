@@ -1,7 +1,8 @@
-import { type ReactNode, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import type { MeasuredData } from '../../../content/schema/document.ts';
 import { chooseReading } from '../../../input/measurements/choose.ts';
 import { numericColumns, type Reading } from '../../../input/measurements/table.ts';
+import { findTimeLimit } from '../../../input/measurements/timeLimit.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
@@ -10,6 +11,7 @@ import { openOwnFiles } from '../../common/store/handover.ts';
 import { useController } from '../context.ts';
 import { measuredGroups } from './measured.ts';
 import { MeasuredPreview } from './MeasuredPreview.tsx';
+import { askReading, withdrawQuestion } from './store/askReading.ts';
 import { kindOptions, optionLabels } from './store/readingLabels.ts';
 
 const MAX_LISTED_GROUPS = 500;
@@ -70,7 +72,15 @@ export function MeasuredControls({ data }: { data: MeasuredData }): ReactNode {
     controller.setView({ measured: { ...data, ...patch } });
   const { x, y, kind } = data;
   // Which rows are repeats depends on both columns, so a change of either guesses the groups again.
-  const choose = (given: Partial<Reading>): void => change(chooseReading(data, given).reading);
+  function choose(given: Partial<Reading>): void {
+    const { reading, question } = chooseReading(data, given);
+    if (question) return askReading(data.name, question, (answer) => choose({ ...given, ...answer }));
+    change(reading);
+    const limit = findTimeLimit(data, reading);
+    if (limit) controller.store.setState({ report: { lines: [limit.doubt] } });
+  }
+  // An answer would otherwise bring back the table that the question was about.
+  useEffect(() => withdrawQuestion, [data]);
   const columns = numericColumns(data).map(toOption);
   const groupings = useMemo(() => groupOptions(data), [data]);
   const { groups, chosen } = useMemo(() => measuredGroups(data), [data]);
