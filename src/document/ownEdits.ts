@@ -3,7 +3,7 @@ import type { PinnedRun, PlaygroundDocument } from '../content/schema/document.t
 import type { Value } from '../engine/contract/params.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { carryCommands } from './carriedCommands.ts';
-import { labelAfterChange } from './givenLabels.ts';
+import { labelAfterOwnChange } from './givenLabels.ts';
 import { optionOf, readOptionId } from './options.ts';
 import { listSettingsToOwn, wouldFollow } from './ownSettings.ts';
 import { type Catalog, withLiveValues, withValue } from './parameters.ts';
@@ -42,11 +42,12 @@ export function withOwnValues(
       (all, [path, value]) => withValue(all, path, value),
       run.scenario,
     );
+    const commands = resizeCommands(run, scenario.agents).filter(({ path = '' }) => !(path in set));
     return {
       ...run,
       scenario,
-      commands: resizeCommands(run, scenario.agents).filter(({ path = '' }) => !(path in set)),
-      label: labelAfterChange(catalog, run.label, run.scenario, scenario),
+      commands,
+      label: labelAfterOwnChange(catalog, run, withLiveValues(scenario, commands)),
       option: findRow(catalog, document, run, scenario),
     };
   });
@@ -65,7 +66,7 @@ export function withOwnScenario(
   const run = document.pinned[edited - 1];
   const changed = { scenario, commands: carryCommands(run, scenario, Infinity) };
   const own = [...new Set([...(run.own ?? []), ...listSettingsToOwn(catalog, changed, document)])];
-  const label = labelAfterChange(catalog, run.label, withLiveValues(run.scenario, run.commands), scenario);
+  const label = labelAfterOwnChange(catalog, run, scenario);
   const option = findRow(catalog, document, run, scenario);
   return document.pinned.with(edited - 1, { ...run, ...changed, own, label, option });
 }

@@ -9,8 +9,10 @@ import { describeSwitching, switchValue } from './switches.ts';
 import { capitalize } from './format.ts';
 import { nameLimit } from './settingNames.ts';
 
-/** For generated names. Those that were typed or stored stay whole. */
+/** A longer name of a module or a setting is shortened, if it can be. */
 export const MAX_NAME_LENGTH = 24;
+/** For the generated name of a run. The examples' own labels are as long. Names that were typed or stored stay whole. */
+export const MAX_RUN_NAME_LENGTH = 32;
 
 /** The names of runs that no single setting tells apart. */
 export const CURRENT = 'Current';
@@ -68,7 +70,8 @@ export function nameSetting(
   // Without a colon, a label that ends in a digit would run into its value.
   if (param.kind !== 'choice') return counted ?? `${label}${/\d$/.test(label) ? ':' : ''} ${shown}`;
   const whole = `${label}: ${shown}`;
-  return whole.length <= MAX_NAME_LENGTH ? whole : shown;
+  // "Majority vote" can stand without its setting's name, but one word such as "Constant" cannot.
+  return whole.length > MAX_NAME_LENGTH && dropSource(shown).includes(' ') ? shown : whole;
 }
 
 /** Names earlier settings by what they had instead. Undefined if nothing differs. */
@@ -92,5 +95,5 @@ export function nameOnlyDifference(
   differences: readonly Difference[],
 ): string | undefined {
   const names = [...new Set(differences.map((one) => nameSetting(catalog, display, scenario, one)))];
-  return names.length === 1 && names[0].length <= MAX_NAME_LENGTH ? names[0] : undefined;
+  return names.length === 1 && names[0].length <= MAX_RUN_NAME_LENGTH ? names[0] : undefined;
 }

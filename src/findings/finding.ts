@@ -9,7 +9,7 @@ import { findShapeOfRuns } from './shape.ts';
 /** A design's curve, with its name and colour. */
 export interface Line
   extends Pick<ScalingCurve, 'points' | 'measurements'>,
-    Pick<DesignResult, 'label' | 'isNamedBySetting' | 'colourIndex' | 'setting'> {
+    Pick<DesignResult, 'label' | 'standIn' | 'isNamedBySetting' | 'colourIndex' | 'setting'> {
   /** The means of further metrics, against which causes are checked. */
   samples: readonly Pick<Sample, 'at' | 'means'>[];
 }
@@ -35,6 +35,7 @@ export function readFinding(lines: readonly Line[], rules: Rules, present: numbe
     const points = line.points.map(({ n, mean }) => pointAt(n, mean));
     return {
       label: line.label,
+      standIn: line.standIn,
       isNamedBySetting: line.isNamedBySetting,
       colourIndex: line.colourIndex,
       setting: line.setting,

@@ -21,8 +21,12 @@ export interface DesignPoint {
   metric(id: string): number;
 }
 
+/** What a run without a name is called: the current one, or the one that was kept. */
+export type StandIn = 'current' | 'kept';
+
 export interface DesignResult {
   label: string;
+  standIn?: StandIn;
   /** Its label is a setting, such as "No liars" or "Fanout 3", and so cannot be the subject of a sentence. */
   isNamedBySetting?: boolean;
   /** The run whose colour it has, or -1 if it has no run on screen. */

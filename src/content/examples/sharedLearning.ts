@@ -91,7 +91,10 @@ export const sharedLearningExamples = defineExamples([
     },
     label: 'Sharing',
     pinned: {
-      'No communication': { own: ['topology'], topology: { id: 'gnp', by: 'probability', probability: 0 } },
+      'No communication': {
+        own: ['topology', 'topology.by', 'topology.probability'],
+        topology: { id: 'gnp', by: 'probability', probability: 0 },
+      },
     },
     view: {
       main: 'environment',

@@ -3,7 +3,6 @@ import { describeRange } from '../../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { type DesignResult, marked, named, say, type Wording } from '../../content/examples/finding.ts';
 import { capitalize } from '../../document/format.ts';
-import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { isMeasurePlural, nameMeasure, quote } from '../phrases.ts';
 import type { Facts, Topic } from './facts.ts';
@@ -14,12 +13,12 @@ const MAX_LISTED = 3;
 const list = new Intl.ListFormat('en-GB');
 const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
-type Named = Pick<DesignResult, 'label' | 'colourIndex' | 'isNamedBySetting'>;
+type Named = Pick<DesignResult, 'label' | 'colourIndex' | 'standIn' | 'isNamedBySetting'>;
 
 function nameWith(design: Named, noun: string): Wording {
-  const { label, colourIndex, isNamedBySetting } = design;
-  if (label === CURRENT) return say`the ${named(design, 'current')} ${noun}`;
-  if (label === KEPT) return say`the ${named(design, 'earlier')} ${noun}`;
+  const { label, colourIndex, standIn, isNamedBySetting } = design;
+  if (standIn === 'current') return say`the ${named(design, 'current')} ${noun}`;
+  if (standIn === 'kept') return say`the ${named(design, 'earlier')} ${noun}`;
   if (isNamedBySetting) return say`the ${noun} with ${named(design, inSentence(label))}`;
   return [{ text: label, colourIndex, isLabel: true }];
 }

@@ -97,14 +97,16 @@ function readSolved({ variant, samples }: SimulatedCurve, at: number): number | 
 function readName(
   setup: ScalingSetup,
   { label, variant }: SimulatedCurve,
-): Pick<Design, 'label' | 'isNamedBySetting'> {
+): Pick<Design, 'label' | 'standIn' | 'isNamedBySetting'> {
   const { catalog, variants } = setup;
-  const { scenario, namedBy = [] } = variant;
-  if (namedBy.length === 0) return { label };
+  const { scenario, namedBy = [], standIn } = variant;
+  if (namedBy.length === 0) return { label, standIn };
   if (namedBy.length > 1) {
     const kept = variants.filter((one) => isKept(setup, { variant: one }));
-    if (variant.index === 0) return { label: CURRENT };
-    return { label: kept.length === 1 && kept[0].index === variant.index ? KEPT : label };
+    if (variant.index === 0) return { label: CURRENT, standIn: 'current' };
+    return kept.length === 1 && kept[0].index === variant.index
+      ? { label: KEPT, standIn: 'kept' }
+      : { label };
   }
   const [{ path, missing }] = namedBy;
   const isNoun =

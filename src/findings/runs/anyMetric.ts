@@ -4,7 +4,6 @@ import type { Reading } from '../../content/examples/answer.ts';
 import { relationOf } from '../../content/examples/resultPhrases.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Role } from '../../document/lineup.ts';
-import { CURRENT } from '../../document/shortNames.ts';
 import { capitalize, formatReading } from '../../document/format.ts';
 import { isMeasurePlural, lookAlike, nameMeasure } from '../phrases.ts';
 
@@ -16,6 +15,8 @@ interface Basis {
   /** There are enough finished seeds to say who leads. */
   isJudged: boolean;
   roles: readonly Role[];
+  /** The current run has no name of its own. */
+  isUnnamed?: boolean;
   /** The number of running agents in each run, or NaN. */
   sizes: readonly number[];
 }
@@ -23,7 +24,7 @@ interface Basis {
 type PlacedRun = Reading & { role?: Role };
 
 function placeRun({ label, role }: PlacedRun): string {
-  if (role === 'present' || label === CURRENT) return 'here';
+  if (role === 'present') return 'here';
   return role === 'kept' ? 'in the earlier setup' : `for “${label}”`;
 }
 
@@ -62,12 +63,13 @@ function wordSizes(now: number, kept: number): string {
 export function stateMetric(
   metric: Metric,
   runs: readonly Reading[],
-  { moment, isJudged, sizes, roles }: Basis,
+  { moment, isJudged, sizes, roles, isUnnamed }: Basis,
 ): string {
   // The panes show the present run beside the kept one.
   const [present, kept] = [roles.indexOf('present'), roles.lastIndexOf('kept')];
   const pair = [present, kept].map((run) => ({ ...runs[run], role: roles[run] }));
-  const figures = wordFigures(metric, kept > 0 ? pair : runs, isJudged);
+  const all: readonly PlacedRun[] = isUnnamed ? [{ ...runs[0], role: 'present' }, ...runs.slice(1)] : runs;
+  const figures = wordFigures(metric, kept > 0 ? pair : all, isJudged);
   const result = moment ? `At ${moment}, ${figures}.` : `${capitalize(figures)}.`;
   return kept > 0 ? result + wordSizes(sizes[present], sizes[kept]) : result;
 }

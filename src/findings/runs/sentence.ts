@@ -89,9 +89,11 @@ function stateAnyMetric(
 ): ResultStatement {
   const metric = results[0].describe(id);
   const sizes = results.map((run) => run.read('world.alive').value);
-  const { roles } = lineupOf(catalog, document);
+  const { roles, names } = lineupOf(catalog, document);
+  const isUnnamed = names[0].standIn === 'current';
   return (...runs) =>
-    metric && stateMetric({ ...metric, id }, runs, { moment, isJudged: seeds > 1 && !moment, sizes, roles });
+    metric &&
+    stateMetric({ ...metric, id }, runs, { moment, isJudged: seeds > 1 && !moment, sizes, roles, isUnnamed });
 }
 
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */

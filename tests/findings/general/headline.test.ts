@@ -10,10 +10,12 @@ import {
   time,
 } from './lines.ts';
 
+const standIns: Record<string, 'current' | 'kept'> = { Current: 'current', Kept: 'kept' };
+
 const textOf = (measure: Measure, lines: Record<string, Results>): string =>
   headlineOf(
     measure,
-    Object.entries(lines).map(([label, results]) => lineOf(label, results)),
+    Object.entries(lines).map(([label, results]) => lineOf(label, results, { standIn: standIns[label] })),
   );
 
 const loss: Measure = {

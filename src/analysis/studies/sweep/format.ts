@@ -7,7 +7,9 @@ export const formatTick = (axis: Axis, at: number): string => formatNumber(at * 
 
 /** A label for use inside a sentence. Acronyms and names keep their capitals. */
 export const inSentence = (label: string): string =>
-  label.replace(/^(?!Byzantine|Dirichlet|Gaussian|Poisson)[A-Z](?=[a-z])/, (letter) => letter.toLowerCase());
+  label.replace(/^(?!Byzantine|Dirichlet|Gaussian|Metropolis|Poisson)[A-Z](?=[a-z])/, (letter) =>
+    letter.toLowerCase(),
+  );
 
 /** A sentence as it reads after an opening phrase. `inSentence` would take the article "A" for an abbreviation. */
 export const asClause = (sentence: string): string =>

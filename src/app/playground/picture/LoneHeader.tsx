@@ -1,11 +1,11 @@
 import { type ReactNode, type Ref, useImperativeHandle } from 'react';
+import { lineupOf } from '../../../document/lineup.ts';
 import { modulesOf } from '../../../document/parameters.ts';
 import { shownFamily } from '../../../document/presentation.ts';
-import { CURRENT } from '../../../document/shortNames.ts';
 import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
-import { usePlayground, useRunLabels } from '../context.ts';
+import { usePlayground } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
 import { useHeaders } from './PaneFigures.tsx';
 
@@ -13,8 +13,8 @@ import { useHeaders } from './PaneFigures.tsx';
 function useRunName(): string {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const [label] = useRunLabels();
-  if ((document.name ?? document.label) || (document.pinned.length > 0 && label !== CURRENT)) return label;
+  const [{ label, standIn }] = lineupOf(catalog, document).names;
+  if ((document.name ?? document.label) || (document.pinned.length > 0 && !standIn)) return label;
   const subject = modulesOf(catalog, document.scenario).find(({ path }) => path === shownFamily(document));
   return subject?.description.label ?? label;
 }
