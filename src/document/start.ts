@@ -9,6 +9,7 @@ import { programsOf } from '../engine/contract/program.ts';
 import { type Scenario, several, single } from '../engine/contract/scenario.ts';
 import { designOf, locateOrigin } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
+import { inherit } from './ownSettings.ts';
 import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
 import { defaultCharts, hasSteps, mainFamilyOf } from './presentation.ts';
 
@@ -27,9 +28,20 @@ const openingOf = (document: PlaygroundDocument): Start =>
 export const findKeptStart = (document: PlaygroundDocument): PinnedRun | undefined =>
   document.pinned.findLast((run) => !run.linked && !run.isGiven && locateOrigin(document, run) === 0);
 
-/** The run that was kept last, or else the current run as its document opened. */
-export const startOf = (document: PlaygroundDocument): Scenario =>
-  settingsOf(findKeptStart(document) ?? openingOf(document));
+/**
+ * The run that was kept last, or else the current run as its document opened. While rows are ticked in Compare, it has
+ * the current run's option, because choosing the designs is not a change.
+ */
+export function startOf(catalog: Catalog, document: PlaygroundDocument): Scenario {
+  const start = settingsOf(findKeptStart(document) ?? openingOf(document));
+  const { comparison, own = [] } = document;
+  if (!comparison) return start;
+  return inherit(
+    catalog,
+    { scenario: settingsOf(document), own: [...own, comparison.path] },
+    { scenario: start },
+  );
+}
 
 /**
  * The document of a lesson's step or an embed. What its author has changed or kept is no change of the reader's. The

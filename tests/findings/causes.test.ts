@@ -14,6 +14,7 @@ describe('the ranking of changes', () => {
 
   it.each<[string, Record<string, [Cell, Cell]>, string]>([
     ['one stands out', { A: [88, 42], B: [42, 88] }, 'Biggest effect: B'],
+    ['one is tiny beside the other', { A: [86, 44], B: [44, 86] }, 'Biggest effect: B'],
     ['both add as much', { A: [65, 65], B: [65, 65] }, 'Biggest effects: A and B'],
     ['either is enough', { A: [40, 40], B: [40, 40] }, 'Biggest effects: A and B'],
     ['both are needed', { A: [90, 90], B: [90, 90] }, 'Biggest effects: A and B'],

@@ -6,11 +6,15 @@ import { hasEffect, type RankedChange } from './ranking.ts';
 import { countFinished, type TrialSetup } from './trials.ts';
 
 const MAX_NAMED = 2;
+/** A change is named only if its effect reaches this share of the largest. */
+const MIN_SHARE_OF_LARGEST = 0.2;
 
 /** Where each of two changes is enough by itself, undoing either does nothing, and their effects alone count. */
 function listBiggest({ changes }: Causes): RankedChange[] {
   const undoable = changes.filter(({ added }) => added !== undefined);
-  return (undoable.length > 0 ? undoable : changes.filter(hasEffect)).slice(0, MAX_NAMED);
+  const biggest = (undoable.length > 0 ? undoable : changes.filter(hasEffect)).slice(0, MAX_NAMED);
+  const sizeOf = ({ added, effect }: RankedChange): number => Math.abs(added ?? effect);
+  return biggest.filter((one) => sizeOf(one) >= MIN_SHARE_OF_LARGEST * sizeOf(biggest[0]));
 }
 
 /** "Biggest effect on Monolith: Memory per machine 32 GB". Empty if trials are missing that might show an effect. */

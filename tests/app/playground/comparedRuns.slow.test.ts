@@ -108,7 +108,7 @@ describe('a run that is shown alone', () => {
       labels: ['Gossip', 'Broadcast', 'Kept broadcast'],
       roles: ['design', 'present', 'kept'],
     });
-    expect(startOf(document).protocol.id).toBe('gossip');
+    expect(startOf(catalog, document).protocol.id).toBe('gossip');
     await chooseOwnModule(controller, 1, 'protocol', 'flooding');
     await goBackTo(controller, 2);
     await settle();

@@ -16,6 +16,7 @@ import {
   startVisit,
   stubWorkerGlobals,
 } from './visit.ts';
+import { expectWhyOfOwnDesigns } from './why.ts';
 
 /** Examples whose runs are cheap, or whose points are shipped. */
 const EXAMPLES = [
@@ -31,6 +32,11 @@ const EXAMPLES = [
 const ACTIONS_PER_VISIT = 8;
 /** Every so many seeds, a visit takes the tour. */
 const TOUR_INTERVAL = 9;
+
+/** Every so many seeds, a visit starts by ticking a row in Compare, and unticking the first design. */
+const COMPARE_INTERVAL = 6;
+/** Examples whose curves the visit makes small, since no points of ticked rows are shipped. */
+const COMPARED_EXAMPLES = ['quorums', 'paxos-duel', 'two-phase-commit'];
 
 const commonActions: ActionName[] = [
   'drag',
@@ -59,6 +65,7 @@ const exampleActions: ActionName[] = [
   'toggleSideBySide',
   'visitScalingTab',
 ];
+const compareActions: ActionName[] = [...exampleActions, 'tickRow', 'tickRow', 'untickFirstDesign'];
 const tourActions: ActionName[] = [
   ...commonActions,
   'try',
@@ -92,17 +99,26 @@ it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i'
   onTestFinished(() => void process.off('unhandledRejection', noteUncaught));
 
   const isTour = seed % TOUR_INTERVAL === 0;
+  const compares = !isTour && seed % COMPARE_INTERVAL === 2;
   if (isTour) page.openTourStep(random.below(page.tourSteps.length));
-  else page.openExample(EXAMPLES[seed % EXAMPLES.length]);
+  else page.openExample(compares ? random.pick(COMPARED_EXAMPLES) : EXAMPLES[seed % EXAMPLES.length]);
   await expectOpening(visit);
+  if (compares)
+    for (const name of ['tickRow', 'untickFirstDesign'] as const) {
+      await visit.act(name);
+      await expectPlayback(visit);
+      await expectWhyOfOwnDesigns(visit);
+    }
+  const offered = isTour ? tourActions : compares ? compareActions : exampleActions;
   for (let count = 0; count < ACTIONS_PER_VISIT; count++) {
     // A later action could end a stall, so some are checked at once. Others follow before the page has caught up.
     if (random.chance(0.4)) await expectPlayback(visit);
     await browser.loop.wait(random.pick([20, 100, 500]));
-    await visit.act(random.pick(isTour ? tourActions : exampleActions));
+    await visit.act(random.pick(offered));
   }
   await expectPlayback(visit);
   if (page.showsResults) await expectResultsOfFreshPage(visit);
+  await expectWhyOfOwnDesigns(visit);
   await expectAllClosed(visit);
   expect(uncaught, explain(visit, 'no error is uncaught')).toEqual([]);
 });

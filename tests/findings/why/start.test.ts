@@ -27,7 +27,7 @@ const keepRun = (document: PlaygroundDocument): PlaygroundDocument => ({
 
 function changedPaths(document: PlaygroundDocument): string[] {
   const present = withLiveValues(document.scenario, document.commands);
-  return scenarioDifferences(catalog, present, startOf(document)).map(({ path }) => path);
+  return scenarioDifferences(catalog, present, startOf(catalog, document)).map(({ path }) => path);
 }
 
 describe('the start', () => {
@@ -38,7 +38,7 @@ describe('the start', () => {
       loadLink(encodeLink(changed)).document,
       loadText(encodeFile(changed), 'a').document,
     ])
-      expect(startOf(one)).toEqual(blankDocument.scenario);
+      expect(startOf(catalog, one)).toEqual(blankDocument.scenario);
     expect(loadLink(encodeLink(changed)).notices).toEqual([]);
   });
 
@@ -58,7 +58,7 @@ describe('the start', () => {
   it('outlasts its example', () => {
     const changed = change(change(gossip, { agents: 30 }), { protocol: { id: 'flooding' } });
     expect(changed.example).toBeUndefined();
-    expect(startOf(changed)).toEqual(gossip.scenario);
+    expect(startOf(catalog, changed)).toEqual(gossip.scenario);
   });
 
   it.each<Partial<Scenario>>([

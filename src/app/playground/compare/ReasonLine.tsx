@@ -1,8 +1,9 @@
 import { type ReactNode, useMemo } from 'react';
-import { say, type Wording } from '../../../content/examples/finding.ts';
+import { named, say, type Wording } from '../../../content/examples/finding.ts';
+import { isKeptRun } from '../../../document/designs.ts';
 import { hasCurve } from '../../../findings/points/setup.ts';
 import { readsCurves } from '../../../findings/runs/sentence.ts';
-import { usePlayground } from '../context.ts';
+import { usePlayground, useRunLabels, useSelectedRun } from '../context.ts';
 import { Phrase } from '../headline/Phrase.tsx';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
 import { useSlidePart } from '../slideParts.ts';
@@ -18,9 +19,25 @@ function Reason({ wording }: { wording: Wording }): ReactNode {
   return <Phrase phrase={wording} />;
 }
 
+/** What to say in place of a reason. Only a selected design gets it, since the click on it has asked for one. */
+function useNoReason(): Wording | undefined {
+  const run = useSelectedRun();
+  const labels = useRunLabels();
+  const document = usePlayground('document');
+  const label = run === undefined || isKeptRun(document, run) ? undefined : labels[run];
+  return useMemo(
+    () =>
+      label === undefined
+        ? undefined
+        : say`No reason was found for the result of ${named({ label, colourIndex: run ?? 0 })}.`,
+    [label, run],
+  );
+}
+
 /** The reason, followed by what its loser survives. */
 function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
   const { reason, guarantee, isAwaited } = useReason(scaling);
+  const noReason = useNoReason();
   const wording = useMemo(() => {
     if (!reason?.sentence.length) return undefined;
     return guarantee?.length ? say`${reason.sentence} ${guarantee}` : reason.sentence;
@@ -30,7 +47,7 @@ function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
       <span className="playground-reason" aria-live="polite" aria-atomic data-stale={isAwaited}>
         {wording && <Reason wording={wording} />}
       </span>
-      {isAwaited ? <AwaitedCause /> : !wording && <ScenarioCause />}
+      {isAwaited ? <AwaitedCause /> : !wording && <ScenarioCause preface={noReason} />}
     </>
   );
 }

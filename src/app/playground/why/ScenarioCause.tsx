@@ -1,4 +1,5 @@
 import { type ReactNode, useMemo } from 'react';
+import type { Wording } from '../../../content/examples/finding.ts';
 import { hasGeneralWords } from '../../../findings/words.ts';
 import { simulatedCurves } from '../../../findings/curves/reading.ts';
 import { wordNote } from '../../../findings/general/note.ts';
@@ -10,7 +11,7 @@ import { type Scaling, useScaling } from '../scaling/useScaling.ts';
 import { useSmallCurveResults } from '../scaling/useSmallCurves.ts';
 import { CauseLine } from './CauseLine.tsx';
 
-function CurveCause({ scaling }: { scaling: Scaling }): ReactNode {
+function CurveCause({ scaling, preface }: { scaling: Scaling; preface?: Wording }): ReactNode {
   const { setup, results, isMeasuring } = useSmallCurveResults(scaling);
   const isDragging = usePlayground('dragged') !== null;
   const isReady = !isMeasuring && !isDragging;
@@ -19,13 +20,13 @@ function CurveCause({ scaling }: { scaling: Scaling }): ReactNode {
     () => (isReady && hasGeneralWords(setup) ? wordNote(setup, simulatedCurves(setup, results)) : undefined),
     [setup, results, isReady],
   );
-  return <CauseLine setup={trials} isReady={isReady} note={note} />;
+  return <CauseLine setup={trials} isReady={isReady} note={note} preface={preface} />;
 }
 
 /** The line under a scenario's headline. A headline that is not read from the curve may be about another measure. */
-export function ScenarioCause(): ReactNode {
+export function ScenarioCause({ preface }: { preface?: Wording }): ReactNode {
   const { scaling, error } = useScaling();
   const isFromCurve = readsCurves(usePlayground('catalog'), usePlayground('document'));
   if (!scaling || error || !isFromCurve || !hasCurve(scaling)) return null;
-  return <CurveCause scaling={scaling} />;
+  return <CurveCause scaling={scaling} preface={preface} />;
 }
