@@ -20,13 +20,14 @@ const withheld: Record<StepPhase, readonly Part[]> = {
 };
 
 /** Until its verdict, a step gives no result away, and allows no change that could contradict it. */
-export function lessonHost({ controls, challenge, actions }: Step, phase: StepPhase): Host {
+export function lessonHost({ title, controls, challenge, actions }: Step, phase: StepPhase): Host {
   const edits: Edit[] = [];
   if (phase === 'open' && actions !== false) edits.push('actions');
   // A challenge with its own controls is to be solved with those.
   if (!(challenge && controls)) edits.push('scenario');
   return {
     name: 'lesson',
+    title,
     parts: ['lesson', ...without(usualParts, ...withheld[phase])],
     edits,
     controls: phase === 'open' ? (controls ?? 'all') : [],

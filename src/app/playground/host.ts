@@ -50,6 +50,8 @@ export type Edit =
 export interface Host {
   /** `frame/frame.css` places the parts by it. */
   name: 'page' | 'embed' | 'lesson' | 'tour';
+  /** Heads a slide, in place of the document's question. */
+  title?: string;
   /** A part that is not listed is not rendered. */
   parts: readonly Part[];
   edits: readonly Edit[];

@@ -15,6 +15,8 @@ export interface OwnFooter {
 
 /** What the components that are mounted for a slide have reported. Its pictures are found by their elements. */
 export interface SlideParts {
+  /** The host's, such as that of a lesson's step. */
+  title?: string;
   headline?: AnswerHeadline;
   /** Takes the headline's place while the map has the curve's. */
   mapTitle?: Wording;

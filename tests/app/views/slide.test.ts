@@ -168,6 +168,13 @@ describe('a slide', () => {
     expect([leftOf('12%'), leftOf('34% wins')]).toEqual([leftOf('Hub'), leftOf('Ring')]);
   });
 
+  it('keeps the row of a run on screen, however low it ranks', () => {
+    const rows = manyCauses.rows.map((row, index) => ({ ...row, isShown: index === 27 }));
+    const page = composeSlide({ ...makeSlide(1, 1), causes: { ...manyCauses, rows } });
+    expect(readText(page)).toMatch(/Change 27 \d+% \d+ more rows/);
+    expect(readText(page)).not.toContain('Change 26');
+  });
+
   it('counts the last causes, if they have no room', () => {
     const page = composeSlide({ ...makeSlide(1, 1), causes: manyCauses });
     const [, before, hidden] = /Change (\d+) \d+% (\d+) more rows/.exec(readText(page)) ?? [];

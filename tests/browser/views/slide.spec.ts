@@ -1,6 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Page } from '@playwright/test';
 import { expect, type PlaygroundDriver, test } from '../playground/fixture.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
+import { encodeLink } from '../../../src/document/links/link.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 declare global {
@@ -59,14 +61,17 @@ test('a slide has the author’s own headline, as plain text', async ({ playgrou
   );
 });
 
-test('a challenge’s slide has the goal’s region, and no headline', async ({ playground, page }) => {
+test('a challenge’s slide has the step’s title and the goal’s region, and no headline', async ({
+  playground,
+  page,
+}) => {
   await watchSlide(page);
   await playground.open('lessons/gossip/5');
   const saved = page.waitForEvent('download');
   await choose(playground, 'Slide');
   await saved;
   expect(await readSlide(page)).toMatch(
-    /^Gossip with random peers Gossip \S+ coverage now .* Messages Goal Simulated/,
+    /^Fast and frugal Gossip \S+ coverage now .* Messages Goal Simulated/,
   );
 });
 
@@ -145,7 +150,7 @@ test('Your system’s slide is copied from another tab, and names the step of it
   await expect(page.getByRole('tab', { name: 'Scaling' })).toHaveAttribute('aria-selected', 'true');
 });
 
-test('a slide about a selected loser has its reason and its tests, and without a reason says nothing', async ({
+test('a slide about a selected loser has its reason and its tests, and without a reason says so', async ({
   playground,
   page,
 }) => {
@@ -168,5 +173,37 @@ test('a slide about a selected loser has its reason and its tests, and without a
   expect(ofStar).toMatch(/Why is Star behind Small world\?.*With equal weights 51% 62%/);
   const ofGrid = await readSlideAbout('Grid');
   expect(ofGrid).toMatch(/Small\s+world\s+beats\s+Grid/);
-  expect(ofGrid).not.toMatch(/behind|single\s+cause/);
+  expect(ofGrid).toMatch(/No\s+reason\s+was\s+found\s+for\s+the\s+result\s+of\s+Grid/);
+  expect(ofGrid).not.toMatch(/behind\s+because/);
+});
+
+test('a slide from the Scaling tab has that tab’s headline', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('playground?example=quorums');
+  await playground.show('Scaling');
+  const headline = page.locator('.scaling-answer[aria-busy=false] .playground-result');
+  await expect(headline).toHaveText(/\w/, { timeout: 45_000 });
+  const shown = (await headline.textContent())!;
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  expect((await readSlide(page)).replace(/\s/g, '')).toContain(shown.replace(/\s/g, ''));
+});
+
+test('a learning curve has a kept run that has no picture', async ({ playground, page }) => {
+  const document = findShipped('playground?example=shared-q-learning')!;
+  const kept = [1, 2, 3].map((seed) => ({
+    scenario: { ...document.scenario, seed },
+    commands: [],
+    name: `Mine ${seed}`,
+  }));
+  await playground.open(encodeLink({ ...document, pinned: [...document.pinned, ...kept] }));
+  await expect(page.locator('.playground-pane').first()).toBeVisible();
+  expect(await page.locator('.playground-pane').count()).toBeLessThan(5);
+  const curve = page.getByRole('figure').filter({ hasText: 'Learning curve' });
+  await expect(curve.getByRole('img').first()).toHaveAttribute('aria-label', /Mine 1.*Mine 2.*Mine 3/);
+  await curve.hover();
+  await curve.getByRole('button', { name: /^Export/ }).click();
+  const table = await playground.download('Data as CSV');
+  for (const { name } of kept) expect(table).toContain(name);
 });

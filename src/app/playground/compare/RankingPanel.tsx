@@ -2,6 +2,7 @@ import { max } from 'd3';
 import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import { say } from '../../../content/examples/finding.ts';
 import type { SystemChoice } from '../../../document/choices.ts';
+import { locateOption } from '../../../document/comparison.ts';
 import { formatPlotted } from '../../../document/format.ts';
 import {
   listCells,
@@ -32,11 +33,15 @@ import './ranking.css';
 /** A slide has a bar for each result, with its price in brackets. */
 function toSlide({ setup, ranking }: ShownRanking, { groups, tie, note }: RankedTable): SlideCauses {
   const { measure, price, place } = ranking ?? {};
+  const { catalog, document } = setup.scaling;
+  const isShown = ({ option }: TableRow): boolean =>
+    locateOption(catalog, document, setup.choice.path, option.id) >= 0;
   const longest = max(groups, ({ rows }) => max(rows, ({ mean }) => mean)) ?? 0;
   const rows = groups.flatMap(({ title, rows: members }) => [
-    ...(title ? [{ label: `${title}:`, value: '' }] : []),
-    ...members.map(({ name, mean, figure, lack = '', priceText, remark, real }) => ({
+    ...(title ? [{ label: `${title}:`, value: '', isShown: members.some(isShown) }] : []),
+    ...members.map(({ name, mean, figure, lack = '', priceText, remark, real }, row) => ({
       label: name,
+      isShown: isShown(members[row]),
       detail: [priceText, remark, real !== undefined && `real teams ${formatPlotted(real, '%')}`]
         .filter(Boolean)
         .join(', '),

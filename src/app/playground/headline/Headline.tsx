@@ -55,9 +55,7 @@ export function Headline({ headline: measured, tab, className = '', children }: 
   const controller = useController();
   const isOnSlide = use(SlideReportContext) !== null;
   const own = useStore(controller.store, ({ document }) => document.view.headline);
-  const isScaling = useStore(controller.store, ({ document }) => document.view.main === 'scaling');
-  // A slide has one headline, and prefers the words of the tab from which it is made.
-  const typed = isOnSlide ? (isScaling && own?.scaling) || own?.text || own?.scaling : own?.[tab ?? 'text'];
+  const typed = own?.[tab ?? 'text'];
   const quote = tab ? undefined : own?.quote;
   const headline = useMemo(() => {
     if (typed) return replaceWords(measured, typed, '(author’s words)');
@@ -68,8 +66,8 @@ export function Headline({ headline: measured, tab, className = '', children }: 
   // A slide waits for the measured headline too, since its figures come from the same runs.
   useSlidePart('headline', measured.isStale ? measured : headline);
   useEffect(
-    () => (isOnSlide ? undefined : showWords(controller, 'headline', { text, isStale })),
-    [controller, text, isStale, isOnSlide],
+    () => (isOnSlide ? undefined : showWords(controller, 'headline', { text, wording, remark, isStale })),
+    [controller, text, wording, remark, isStale, isOnSlide],
   );
   useReportNamedRuns(measured);
   const canType = useAllows('headline') && !isOnSlide;

@@ -40,6 +40,7 @@ function Headers({ report }: Pick<HiddenPageProps, 'report'>): ReactNode {
     return text ? { text, isBad: causes.at(run)?.isBad } : undefined;
   });
   const isScoring = useScores()?.isStale;
+  useSlidePart('title', useHost().title);
   useSlidePart('causeNotes', snapshot && !isScoring ? causeNotes : undefined);
   // A table of steps has its figures in the picture.
   if (hidesCharts || hasSteps(catalog, document.scenario)) return null;

@@ -9,6 +9,7 @@ import { composeSlide, SLIDE_SIZE } from '../../views/export/draw/compose.ts';
 import { compositionToPng } from '../../views/export/draw/images.ts';
 import { figureChanges } from '../../views/drawing/figureChanges.ts';
 import { save } from '../../views/export/save.ts';
+import { shownWordsOf, wordChanges } from '../headline/store/shownWords.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { HiddenPage } from './HiddenPage.tsx';
 import type { SlideParts } from '../slideParts.ts';
@@ -40,7 +41,6 @@ export async function makeSlide({ controller, page, waits, mount, request }: Sli
   const unwatch = store.subscribe((state) => state.opened !== opened && cancel());
   const action = { label: 'Cancel', run: cancel };
   showNotice({ id: NOTICE_ID, text: 'The slide is waiting for its results…', action, onDismiss: cancel });
-  mount(<HiddenPage ref={hidden} report={parts.setState} />);
 
   const hasResults = (): boolean => waits.getState() === 0 && isMeasured(controller.state, parts.getState());
   let still: Still | undefined;
@@ -52,6 +52,12 @@ export async function makeSlide({ controller, page, waits, mount, request }: Sli
   }
   const stopHiddenFrames = goOnWhileHidden(clock, request);
   try {
+    // The hidden page leaves the Scaling tab, so that tab's headline is read first.
+    const words = shownWordsOf(controller);
+    const isScaling = controller.state.document.view.main === 'scaling';
+    if (isScaling) await waitUntil(() => !words.headline?.isStale, [wordChanges.subscribe], request.signal);
+    const scalingHeadline = isScaling ? words.headline : undefined;
+    mount(<HiddenPage ref={hidden} report={parts.setState} />);
     // Without the headline's typeface, the slide has the same substitute as the page.
     await document.fonts.load(cssFont({ serif: true })).catch(() => null);
     await waitUntil(hasResults, changes, request.signal);
@@ -61,6 +67,7 @@ export async function makeSlide({ controller, page, waits, mount, request }: Sli
     const sources = {
       state: controller.state,
       parts: parts.getState(),
+      scalingHeadline,
       page: page.current,
       hidden: hidden.current,
     };

@@ -17,6 +17,8 @@ import { describeMethod, findLink } from './store/footer.ts';
 export interface SlideSources {
   state: PlaygroundState;
   parts: SlideParts;
+  /** Present if the slide is made from the Scaling tab. */
+  scalingHeadline?: Slide['headline'];
   page: HTMLElement;
   hidden: HTMLElement;
 }
@@ -64,17 +66,19 @@ function readCard({ selection, runs }: PlaygroundState, palette: Palette): Slide
 }
 
 export function readSlide(sources: SlideSources): Slide {
-  const { state, parts } = sources;
+  const { state, parts, scalingHeadline } = sources;
   const { catalog, document } = state;
   const pictures = listFigures(findView(sources.page));
   const { palette, shape, arrange } = pictures[0]();
   const { title, question = title, description } = headingOf(catalog, document);
   // A map's title claims more than a headline, so the slide keeps the assumption that the description states.
   const premise = parts.mapTitle && description ? [description] : [];
-  const headline = parts.headline?.wording.some(({ text }) => text) ? parts.headline : undefined;
+  const headline = parts.headline?.wording.some(({ text }) => text)
+    ? (scalingHeadline ?? parts.headline)
+    : undefined;
   return {
     palette,
-    question,
+    question: parts.title ?? question,
     headline: parts.mapTitle && !document.view.headline ? { wording: parts.mapTitle } : headline,
     cause: parts.cause?.wording,
     pictures,

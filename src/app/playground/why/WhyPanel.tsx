@@ -228,8 +228,11 @@ export function WhyPanel({
   });
 
   function chooseSlideRows(): SlideCauses | undefined {
-    // The line under the slide's headline has the reason's words.
-    if (reason?.sentence.length && tests) return { title: titleReason(reason), rows: [], table: tests };
+    if (reason && tests) {
+      // If the reason has a sentence, that is the line under the slide's headline.
+      const note = reason.sentence.length > 0 ? undefined : reason.ruledOut;
+      return { title: titleReason(reason), subject: tested, rows: [], table: tests, note };
+    }
     if (causes && hasCauses) {
       const subject = causeSubject && wordSubject(causeSubject);
       return { title: CAUSES, subject, rows: shownCauses, table, note: say`${causeNote}` };

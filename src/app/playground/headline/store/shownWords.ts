@@ -1,4 +1,6 @@
-/** What each Playground says on screen, for screen readers. */
+/** What each Playground says on screen, for screen readers and slides. */
+import { createStore } from 'zustand/vanilla';
+import type { AnswerHeadline } from '../../../../findings/answer.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 
 /** One sentence of a scene's summary. */
@@ -28,11 +30,16 @@ export interface SceneSummary {
 
 interface ShownWords {
   /** Absent where it is hidden, as in a lesson. */
-  headline?: { text: string; isStale: boolean };
+  headline?: Pick<AnswerHeadline, 'wording' | 'remark'> & { text: string; isStale: boolean };
   summary?: SceneSummary;
 }
 
 const shown = new WeakMap<PlaygroundController, ShownWords>();
+
+/** Counts the times that any Playground has put words on record or taken them back. */
+export const wordChanges = createStore(() => 0);
+
+const announceChange = (): void => wordChanges.setState((count) => count + 1, true);
 
 export function shownWordsOf(controller: PlaygroundController): ShownWords {
   const words = shown.get(controller) ?? {};
@@ -48,7 +55,10 @@ export function showWords<Key extends keyof ShownWords>(
 ): () => void {
   const words = shownWordsOf(controller);
   words[key] = value;
+  announceChange();
   return () => {
     if (words[key] === value) words[key] = undefined;
+    // New words usually follow in the same task.
+    queueMicrotask(announceChange);
   };
 }

@@ -99,8 +99,11 @@ export function layOutCauses(causes: SlideCauses, palette: Palette, { width, hei
     ]);
   // The start and the present always stay, as does a table's header.
   const fewest = table ? 3 : 2;
+  const optional = all.filter((_, row) => row >= fewest && (table !== undefined || !rows[row].isShown));
   let block = layOut(all);
-  for (let count = 2; block.height > height && count <= all.length - fewest; count++)
-    block = layOut([...all.slice(0, -count), layOutResult({ label: `${count} more rows`, value: '' })]);
+  for (let count = 2; block.height > height && count <= optional.length; count++) {
+    const staying = all.filter((row) => !optional.slice(-count).includes(row));
+    block = layOut([...staying, layOutResult({ label: `${count} more rows`, value: '' })]);
+  }
   return block;
 }

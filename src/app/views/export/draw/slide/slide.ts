@@ -13,6 +13,8 @@ export interface CauseRow {
   value: string;
   detail?: string;
   tone?: 'reference' | 'worse' | 'better' | 'line';
+  /** It is about a run on screen, so it stays however little room there is. */
+  isShown?: boolean;
 }
 
 export interface CauseCell {
