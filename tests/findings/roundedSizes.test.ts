@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { blankDocument } from '../../src/document/presentation.ts';
+import { placeRuns } from '../../src/findings/curves/scores.ts';
 import { setUpScaling } from '../../src/findings/points/planning.ts';
 import { withFurtherValues, withShownValues } from '../../src/findings/points/setup.ts';
 import { withControls } from '../../src/findings/points/withControls.ts';
@@ -12,6 +13,6 @@ it('puts the points and the dot of a hypercube at the sizes that run', async () 
   const setup = await setUpScaling(scenarioService, catalog, { ...blankDocument, scenario, view }, 10);
   for (const { axis } of [setup, withShownValues(setup), withFurtherValues(setup)])
     expect(axis.values).toEqual([8, 16, 32, 64, 128, 256]);
-  expect(setup.parameter.value).toBe(128);
+  expect(placeRuns(setup)).toEqual([{ line: 0, at: 128 }]);
   expect(withControls(setup, { agents: 40 }).parameter.value).toBe(32);
 });
