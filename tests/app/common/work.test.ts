@@ -203,6 +203,21 @@ describe('after a crash', () => {
     expect((await load()).sourceOf('a')).toBe('first');
   });
 
+  it('the latest learner goes on, and the next one is new', async () => {
+    const learners = async () => (await load(), import('../../../src/app/lessons/store/storedProgress.ts'));
+    const opened = { id: 'raft', progressKey: 'raft', lesson: { title: 'Raft', steps: [] } };
+    const before = await learners();
+    for (const name of ['Student 1', 'Student 2']) {
+      before.switchLearner('raft');
+      before.updateProgress(opened, () => ({ name }));
+    }
+    localStorage.removeItem('murmuration.lesson-starts.raft');
+    const after = await learners();
+    expect(after.currentProgress('raft').name).toBe('Student 2');
+    after.switchLearner('raft');
+    expect(after.currentProgress('raft').name).toBeUndefined();
+  });
+
   it('the list adopts what localStorage does not know of, once', async () => {
     (await load()).work.save('a', draft('backed up'));
     database.set('murmuration.work.stray', draft(large));

@@ -1,4 +1,5 @@
 /** Each learner's progress in each lesson. Several learners may share a browser, and one at a time is the current one. */
+import { greatest } from 'd3';
 import { isObject } from '../../../engine/contract/values.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
@@ -34,7 +35,7 @@ export const progressWork = openCollection<Progress>('progress', {
     const { opened, work, name = 'Unnamed' } = progress;
     return opened && isWork(work)
       ? { extension: '.result.json', text: encodeResultFile(name, opened.identity, work) }
-      : { extension: '.progress.json', text: JSON.stringify(progress) };
+      : undefined;
   },
 });
 
@@ -55,8 +56,17 @@ const starts = storedRecords<Starts>(
 
 export const startsStore = starts.store;
 
-const startsOf = (key: string): Starts =>
-  startsStore.getState().get(key) ?? { browser: newWorkId(), count: 0 };
+/** A crash, or answers that came in a file, can leave the record behind the learners. Then the last of them counts. */
+function startsOf(key: string): Starts {
+  const stored = startsStore.getState().get(key);
+  const learners = [...progressWork.store.getState()].flatMap(([id, { opened, work }]) =>
+    opened?.progressKey === key && isWork(work) && work.start ? { id, ...work.start } : [],
+  );
+  const last = greatest(learners, ({ number }) => number);
+  if (!last || last.number <= (stored?.count ?? 0)) return stored ?? { browser: newWorkId(), count: 0 };
+  const { browser = last.browser, current } = stored ?? {};
+  return { browser, count: last.number, current: browser === last.browser ? last.id : current };
+}
 
 /** The id of the current learner's progress, which may not exist yet. Two tabs arrive at the same id. */
 export function currentLearner(key: string): string {
