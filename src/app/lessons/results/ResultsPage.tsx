@@ -130,7 +130,7 @@ export function ResultsPage(): ReactNode {
           <p className="muted">
             {lesson
               ? `First answers and attempts of ${formatCount(students.length, 'student')}.`
-              : 'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded.'}
+              : 'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded or stored.'}
           </p>
         </div>
         {showsNames && <Actions areMarksKnown={!isStale && doubts.length === 0} />}

@@ -38,7 +38,8 @@ function Chooser(): ReactNode {
       </div>
       <p>
         Open a trace to see who talked to whom, who waited, and where the time and tokens went. Open a folder
-        of runs to compare their success and cost. Traces are read in this browser and never uploaded.
+        of runs to compare their success and cost. Traces are read in this browser and never uploaded or
+        stored.
       </p>
       <div className="traces-dropzone">
         <strong>Drop trace files or a folder here</strong>
