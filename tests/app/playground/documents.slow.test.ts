@@ -30,9 +30,7 @@ const { dialogStore } = await import('../../../src/app/common/store/dialogs.ts')
 const { filesToAskAbout } = await import('../../../src/app/common/store/handover.ts');
 const { noticeStore } = await import('../../../src/app/common/store/notices.ts');
 const { navigate } = await import('../../../src/app/common/store/route.ts');
-const { findLatestSystem, scenarioWork } = await import(
-  '../../../src/app/playground/files/store/scenarioWork.ts'
-);
+const { findLatestSystem, scenarioWork } = await import('../../../src/app/playground/store/scenarioWork.ts');
 const { emptyDeleted } = await import('../../../src/app/common/store/work/collection.ts');
 
 const { importFile } = await import('../../../src/app/playground/files/files.ts');

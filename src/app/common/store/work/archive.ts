@@ -4,7 +4,6 @@ import { isObject } from '../../../../engine/contract/values.ts';
 import { readFileText } from '../../../../input/decode.ts';
 import { openYourWork } from '../dialogs.ts';
 import { showNotice } from '../notices.ts';
-import type { WorkFile } from './collection.ts';
 import {
   EXERCISE_PREFIX,
   findItem,
@@ -23,6 +22,12 @@ const FORMAT = 'murmuration-work';
 const VERSION = 1;
 /** About the longest string that a browser can hold. */
 const MAX_BYTES = 500e6;
+
+export interface WorkFile {
+  /** It starts with its dot. */
+  extension: string;
+  text: string;
+}
 
 export async function packItems(items: readonly WorkItem[]): Promise<WorkFile> {
   const whole = items.map(async (item) => ({

@@ -4,6 +4,7 @@ import { isObject, type JsonObject } from '../../../../engine/contract/values.ts
 import { downloadFile, fileNameOf } from '../../download.ts';
 import { showError } from '../errors.ts';
 import { dismissNotice, showNotice } from '../notices.ts';
+import type { WorkFile } from './archive.ts';
 import {
   awaitsBody,
   eraseItem,
@@ -22,12 +23,6 @@ import {
 } from './items.ts';
 
 const UNSAVED_NOTICE = 'unsaved-work';
-
-export interface WorkFile {
-  /** It starts with its dot. */
-  extension: string;
-  text: string;
-}
 
 interface WorkRules<T> {
   /** A body that fails this is listed as damaged. */

@@ -2,7 +2,7 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { ownTextsOf } from '../../../../document/revise.ts';
 import { findItem } from '../../../common/store/work/items.ts';
-import { bodyOf, givenTitleOf, scenarioWork } from '../../files/store/scenarioWork.ts';
+import { bodyOf, givenTitleOf, scenarioWork } from '../../store/scenarioWork.ts';
 import type { PlaygroundState, Work } from '../../store/state.ts';
 
 /** A document and its work once they belong to a program. The title of another item stays with that item. */

@@ -21,7 +21,7 @@ import {
   type WorkSummary,
   writeItem,
 } from '../../../common/store/work/items.ts';
-import { bodyOf, givenTitleOf, scenarioWork } from '../../files/store/scenarioWork.ts';
+import { bodyOf, givenTitleOf, scenarioWork } from '../../store/scenarioWork.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { PlaygroundState, Work } from '../../store/state.ts';
 import { listModifications } from './restore.ts';

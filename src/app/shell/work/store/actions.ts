@@ -16,7 +16,7 @@ import {
   writeItems,
 } from '../../../common/store/work/items.ts';
 import { createDraft, findDraft, saveDraft } from '../../../lessons/store/drafts.ts';
-import { adoptFormerScenarios } from '../../../playground/files/store/scenarioWork.ts';
+import { adoptFormerScenarios } from '../../../playground/store/scenarioWork.ts';
 import { collections } from './rows.ts';
 
 const findLesson = ({ kind, id }: WorkItem) => (kind === 'lesson' ? findDraft(id)?.lesson : undefined);

@@ -3,7 +3,7 @@ import { awaitsBody, isBookmark, type WorkItem } from '../../../common/store/wor
 import { lessonWork } from '../../../lessons/store/drafts.ts';
 import { progressWork } from '../../../lessons/store/storedProgress.ts';
 import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
-import { scenarioWork } from '../../../playground/files/store/scenarioWork.ts';
+import { scenarioWork } from '../../../playground/store/scenarioWork.ts';
 
 const kindLabels = {
   scenario: 'Scenario',

@@ -3,8 +3,8 @@ import { type ModelReport, UNNAMED_MODEL } from '../../../../analysis/attempts/r
 import { titleOfFile } from '../../../../app/common/download.ts';
 import { showError } from '../../../../app/common/store/errors.ts';
 import { findItem } from '../../../../app/common/store/work/items.ts';
-import { workOfFile } from '../../../../app/playground/files/store/sameContent.ts';
-import { bodyOf, scenarioWork } from '../../../../app/playground/files/store/scenarioWork.ts';
+import { workOfFile } from '../../../../app/playground/store/sameContent.ts';
+import { bodyOf, scenarioWork } from '../../../../app/playground/store/scenarioWork.ts';
 import { fittedDocument } from '../../fittedAttempts.ts';
 
 /** `madeIds` has the items that this dialog has made, by model, so that another choice of columns corrects them. */

@@ -1,13 +1,13 @@
 /** Scenarios in Your work. The body is a document as its link holds it. */
 import { del } from 'idb-keyval';
-import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { omitDefaultDisplay } from '../../../../document/links/exampleLink.ts';
-import { documentToJson, FORMAT_NAME, FORMAT_VERSION } from '../../../../document/links/savedFile.ts';
-import { isObject, type JsonObject } from '../../../../engine/contract/values.ts';
-import { openCollection } from '../../../common/store/work/collection.ts';
-import { listKeys, readValues } from '../../../common/store/work/database.ts';
-import { FORMER_DOCUMENT_PREFIX } from '../../../common/store/work/formerRecords.ts';
-import { findItem, itemStore, readBody, writeItem } from '../../../common/store/work/items.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { omitDefaultDisplay } from '../../../document/links/exampleLink.ts';
+import { documentToJson, FORMAT_NAME, FORMAT_VERSION } from '../../../document/links/savedFile.ts';
+import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
+import { openCollection } from '../../common/store/work/collection.ts';
+import { listKeys, readValues } from '../../common/store/work/database.ts';
+import { FORMER_DOCUMENT_PREFIX } from '../../common/store/work/formerRecords.ts';
+import { findItem, itemStore, readBody, writeItem } from '../../common/store/work/items.ts';
 
 /** The address of an item. It works only in this browser. */
 export const storedLink = (id: string): string => `playground?stored=${id}`;

@@ -1,8 +1,8 @@
 /** The same content that is opened twice makes one item. */
-import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
-import { isObject } from '../../../../engine/contract/values.ts';
-import { isStoredApart, newWorkId } from '../../../common/store/work/items.ts';
-import type { Work } from '../../store/state.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { isObject } from '../../../engine/contract/values.ts';
+import { isStoredApart, newWorkId } from '../../common/store/work/items.ts';
+import type { Work } from './state.ts';
 import { bodyOf, readStoredDocument, scenarioWork } from './scenarioWork.ts';
 
 /** Loading a file can reorder its keys. */
