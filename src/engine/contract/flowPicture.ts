@@ -130,4 +130,15 @@ export interface PoolsFlow {
   sample: readonly { at: number; agent: number }[];
 }
 
-export type FlowPicture = StarFlow | MachinesFlow | FunnelFlow | BridgeFlow | PoolsFlow;
+/** What a notebook holds on one kind of task. */
+export const [MISSING_NOTE, RIGHT_NOTE, WRONG_NOTE] = [0, 1, 2];
+
+/** Agents that each hold a notebook. The run's messages are the notes that they send each other. */
+export interface NotebooksFlow {
+  layout: 'notebooks';
+  note: FlowNote;
+  /** Those of the first agents, at least one. Each has `MISSING_NOTE`, `RIGHT_NOTE` or `WRONG_NOTE` by kind of task. */
+  notebooks: readonly (readonly number[])[];
+}
+
+export type FlowPicture = StarFlow | MachinesFlow | FunnelFlow | BridgeFlow | PoolsFlow | NotebooksFlow;

@@ -73,6 +73,8 @@ export interface MetricInfo {
   better?: 'more' | 'less';
   /** Plotted by default. */
   primary?: boolean;
+  /** Its chart is headed as a learning curve, although the scenario has no learner. */
+  isLearningCurve?: boolean;
   /** Marks a counter of episodes or rounds, which charts offer as an x-axis. */
   axis?: 'episode' | 'round';
   /** What the counter counts, in the singular, if `axis` is not the word for it. */

@@ -15,9 +15,17 @@ export interface Items {
   /** The number of agents that have the item. */
   readonly reached: Int32Array;
   readonly bytes: Float64Array;
-  /** Immutable contents, or null. */
+  /** Immutable contents, or null. If they have a field `isWrong`, it decides whether their messages are drawn as wrong. */
   readonly bodies: unknown[];
   /** Creates an item and returns its slot. If no slot is free, the oldest item is retired. */
   create(origin: number, body: unknown, bytes: number): number;
   retire(slot: number): void;
+}
+
+/** The slot of the one item that a protocol's message carries, or -1 if it carries none that is still being spread. */
+export function findCarriedSlot(
+  { bornAt }: Items,
+  { id, value, payload, sentAt }: { id: string; value: number; payload: unknown; sentAt: number },
+): number {
+  return id === 'news' && payload === undefined && bornAt[value] <= sentAt ? value : -1;
 }

@@ -1,6 +1,7 @@
 /** The facts that reinforcement learners report to `host.log`. The environments that know their meaning draw them. */
 import type { Host } from './host.ts';
 import type { ShownMessage } from './inside.ts';
+import { findCarriedSlot } from './items.ts';
 
 /** A shared transition is encoded as five numbers, at these offsets. */
 export const [STATE, ACTION, REWARD, NEXT, DONE] = [0, 1, 2, 3, 4];
@@ -54,9 +55,9 @@ export const decodeSteps = (
 /** The transitions in a protocol's message with one item, and their author, while the item is still being spread. */
 export function readSharedSteps(
   { items }: Host,
-  { id, value: slot, payload, sentAt }: ShownMessage,
+  message: ShownMessage,
 ): { from: number; transitions: readonly number[] } | undefined {
-  if (id !== 'news' || payload !== undefined || !(items.bornAt[slot] <= sentAt)) return undefined;
+  const slot = findCarriedSlot(items, message);
   const { transitions } = (items.bodies[slot] ?? {}) as { transitions?: readonly number[] };
   return transitions && { from: items.origin[slot], transitions };
 }

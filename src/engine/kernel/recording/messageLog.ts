@@ -3,6 +3,7 @@ import { type Envelope, isEnvelope } from '../../contract/envelope.ts';
 import type { SentMessage } from '../../contract/explanation.ts';
 import type { MessageKind } from '../../contract/frame.ts';
 import { EQUIVOCATING, LYING } from '../../contract/host.ts';
+import { findCarriedSlot } from '../../contract/items.ts';
 import type { Recording } from '../../contract/recording.ts';
 import { kindOf, layerOf, LOST } from '../queue/events.ts';
 import type { Message } from '../transport/message.ts';
@@ -145,7 +146,7 @@ export class MessageLog {
     table.add(from, to, departure, time, kind, lost ? 1 : 0, this.isWrong(message) ? 1 : 0, serial);
   }
 
-  /** Whether a message carries false content: as its module says, or else because its sender is dishonest. */
+  /** Whether a message carries false content: as its module or its item says, or else because its sender is dishonest. */
   private isWrong(message: Message): boolean {
     const { transport, byzantine, layers } = this.world;
     const sender = layers[layerOf(message.meta)];
@@ -154,6 +155,11 @@ export class MessageLog {
     const { from } = message;
     if (module.isWrongMessage)
       return module.isWrongMessage(state, host, values, original ?? toSentMessage(message));
+    const { kind, value, payload } = original || toSentMessage(message);
+    const id = module.messages?.[kind]?.id ?? '';
+    const slot = findCarriedSlot(host.items, { id, value, payload, sentAt: message.sentAt });
+    const body = slot < 0 ? null : (host.items.bodies[slot] as { isWrong?: boolean } | null);
+    if (body?.isWrong !== undefined) return body.isWrong;
     // The flag spares a cache miss for every recorded message.
     return transport.hasByzantine && (byzantine[from] === LYING || byzantine[from] === EQUIVOCATING);
   }

@@ -8,6 +8,7 @@ import { marlCases } from './cooperative/index.ts';
 import { gameOwnCases } from './games/index.ts';
 import { handoffCases } from './handoffs.ts';
 import { learningCases } from './learning/index.ts';
+import { notebookCases } from './notebook.ts';
 import { paperCases } from './paper.ts';
 import { processCases } from './processes.ts';
 import { rumourOwnCases } from './rumour.ts';
@@ -23,6 +24,7 @@ export const experiments: readonly Experiment[] = [
   ...teamCases,
   ...attemptCases,
   ...handoffCases,
+  ...notebookCases,
   ...workflowCases,
   ...turnCases,
   ...rumourOwnCases,

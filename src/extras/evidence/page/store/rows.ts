@@ -46,6 +46,7 @@ export const familyLabels: Record<string, string> = {
   prediction: 'LLM teams: other studies',
   calibration: 'LLM teams: calibration',
   handoffs: 'LLM teams: relays and coding agents',
+  notebook: 'LLM teams: a shared notebook',
   attempts: 'Repeated attempts',
   teams: 'Voting and incentives',
   tasks: 'Scheduling and coordination',

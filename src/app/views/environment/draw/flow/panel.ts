@@ -4,6 +4,7 @@ import type { Panel, PanelContext } from '../panel.ts';
 import { bridgeLayout } from './bridge.ts';
 import { funnelLayout } from './funnel.ts';
 import { machinesLayout } from './machines.ts';
+import { notebooksLayout } from './notebooks.ts';
 import { poolsLayout } from './pools.ts';
 import type { FlowLayout } from './shared.ts';
 import { starLayout } from './star.ts';
@@ -35,6 +36,8 @@ export function flowPanel(context: PanelContext, scene: FlowScene): Panel {
       return createPanel(context, scene, bridgeLayout);
     case 'pools':
       return createPanel(context, scene, poolsLayout);
+    case 'notebooks':
+      return createPanel(context, scene, notebooksLayout);
     case 'machines':
       return createPanel(context, scene, machinesLayout);
   }
