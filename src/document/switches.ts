@@ -4,8 +4,11 @@ import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { type Catalog, findParameter, withValue } from './parameters.ts';
 
+/** A remedy that several obstacles share is listed once. */
 export const switchesOf = (display?: DisplaySettings): NamedSwitch[] =>
-  (display?.obstacles ?? []).flatMap((obstacle) => [obstacle, obstacle.remedy]);
+  (display?.obstacles ?? [])
+    .flatMap((obstacle) => [obstacle, obstacle.remedy])
+    .filter((one, i, all) => all.findIndex(({ path }) => path === one.path) === i);
 
 export const switchPaths = (display?: DisplaySettings): string[] =>
   switchesOf(display).map(({ path }) => path);

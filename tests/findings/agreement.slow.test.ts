@@ -6,7 +6,7 @@ import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { unavailableReason } from '../../src/document/availability.ts';
 import { listChoices } from '../../src/document/choices.ts';
-import { locateOption, toggleOption } from '../../src/document/comparison.ts';
+import { locateOption, MAX_COMPARED_RUNS, toggleOption } from '../../src/document/comparison.ts';
 import { settingsOf } from '../../src/document/givenLabels.ts';
 import { controlsOf, showsCurve } from '../../src/document/presentation.ts';
 import { withStartingValues } from '../../src/document/settle.ts';
@@ -64,7 +64,8 @@ async function editAtRandom(id: string, seed: number) {
         (one) => !one.isFurther && locateOption(catalog, document, list.path, one.id) < 0,
       ) ?? [],
     );
-    if (list && option)
+    const hasRoom = document.pinned.filter(({ linked }) => linked).length + 1 < MAX_COMPARED_RUNS;
+    if (list && option && hasRoom)
       edits.push([
         `tick ${option.id}`,
         (before) => toggleOption(catalog, before, { path: list.path }, option.id),

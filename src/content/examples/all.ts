@@ -31,6 +31,7 @@ export { scalingExamples } from './scaling.ts';
 export { selfHealingExamples } from './selfHealing.ts';
 export { sequentialTaskExamples } from './sequentialTask.ts';
 export { sharedLearningExamples } from './sharedLearning.ts';
+export { sharedNotebookExamples } from './sharedNotebook.ts';
 export { sharedQLearningExamples } from './sharedQLearning.ts';
 export { smallWorldExamples } from './smallWorld.ts';
 export { specialistExamples } from './specialists.ts';

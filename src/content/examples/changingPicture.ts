@@ -52,7 +52,7 @@ function explainPixels({ designs: [sharing], at }: Finding): Evidence {
 export const changingPictureExamples = defineExamples([
   {
     id: 'changing-picture',
-    listing: { chapter: 'learning', card: 4, lesson: 'learning' },
+    listing: { chapter: 'learning', lesson: 'learning' },
     title: 'A picture that changes',
     question: 'Can a group follow a picture that changes?',
     description:

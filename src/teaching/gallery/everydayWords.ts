@@ -38,6 +38,7 @@ export const entryWords: Readonly<Record<string, string>> = {
   partition: 'cut off disconnected data centre cable lost connection region',
   swim: 'detect notice dead heartbeat health check alive down node machine',
   'larger-world': 'bigger harder maze takes longer forever training room map states practice',
+  'shared-notebook': 'LLM AI remember memory notes skills lessons wiki knowledge base rot',
   'shared-q-learning': 'share experience knowledge each other pool teach compare notes practice',
   'changing-picture': 'changing environment world moves non-stationary concept drift adapt keep up outdated',
   specialists: 'expert roles skills own job jack of all trades assign tickets strengths bot',

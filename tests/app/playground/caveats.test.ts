@@ -6,7 +6,9 @@ import { tweakNamed } from '../../tools/tweaks/tweaks.ts';
 import { tweak } from './tweaks.ts';
 
 it('the team model’s caveat stands only under the examples that rank designs', () => {
-  const marked = examples.filter(({ document }) => listCaveats(catalog, document).length > 0);
+  const marked = examples.filter(
+    ({ caveat, document }) => !caveat && listCaveats(catalog, document).length > 0,
+  );
   const ids = marked.map(({ id }) => id);
   expect(ids).toEqual(expect.arrayContaining(['team-designs', 'sequential-task']));
   // `storm` ranks a team against one agent, in another chapter.

@@ -142,6 +142,9 @@ it.each(['', '  ', '(*', 'xqzzyv', 'banana', 'weather', 'pizza', 'horse'])(
 it.each([
   ['Multi-Paxos', 'paxos-duel'],
   ['SARSA', 'cliff'],
+  ['memory', 'shared-notebook'],
+  ['notes', 'shared-notebook'],
+  ['skills', 'shared-notebook'],
   ['random regular', 'push-sum'],
   ['credit assignment', 'team-reward'],
   ['multi-agent reinforcement learning', 'team-reward'],

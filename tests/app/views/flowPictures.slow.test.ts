@@ -22,6 +22,7 @@ const CARDS = {
   funnel: 'how-far',
   bridge: 'more-failures',
   pools: 'recommenders',
+  notebooks: 'shared-notebook',
 };
 const CRASH_TIME = 0.5;
 
@@ -56,40 +57,43 @@ function look<L extends keyof typeof CARDS>(
 const countIn = (items: readonly { state: string }[], wanted: string): number =>
   items.filter(({ state }) => state === wanted).length;
 
-describe.each(['star', 'machines', 'funnel', 'bridge', 'pools'] as const)('the layout %s', (layout) => {
-  const sizes = findExample(CARDS[layout]).document.display?.sliderStops?.agents ?? [];
+describe.each(['star', 'machines', 'funnel', 'bridge', 'pools', 'notebooks'] as const)(
+  'the layout %s',
+  (layout) => {
+    const sizes = findExample(CARDS[layout]).document.display?.sliderStops?.agents ?? [];
 
-  it.each([
-    ['at the start', 0, sizes[0], []],
-    ['at the largest size', 1.5, sizes[sizes.length - 1], [1]],
-    ['with every agent down', 0.55, 3, [0, 1, 2]],
-  ])('has every agent, a description and a table %s', (_, time, agents, crashed) => {
-    const { scene, data } = look(layout, time, { set: { agents }, crashed });
-    const playback = { rate: 1, isPlaying: true, isExact: false, sampler: new NetworkRunState(data) };
-    const panel = flowPanel(
-      { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1, playback },
-      scene,
-    );
-    for (const size of [
-      { width: 630, height: 220 },
-      { width: 300, height: 40 },
-      { width: 1, height: 1 },
-    ]) {
-      const { areas, description } = capture((surface) =>
-        panel.draw(surface, { x: 0, y: 0, ...size }),
-      ).result;
-      expect(new Set(areas.flatMap(({ agent }) => agent ?? [])).size).toBe(agents);
-      expect(description).toContain(scene.note.text);
-      expect(JSON.stringify([description, panel.table()])).not.toMatch(/NaN|null|undefined/);
-    }
-  });
+    it.each([
+      ['at the start', 0, sizes[0], []],
+      ['at the largest size', 1.5, sizes[sizes.length - 1], [1]],
+      ['with every agent down', 0.55, 3, [0, 1, 2]],
+    ])('has every agent, a description and a table %s', (_, time, agents, crashed) => {
+      const { scene, data } = look(layout, time, { set: { agents }, crashed });
+      const playback = { rate: 1, isPlaying: true, isExact: false, sampler: new NetworkRunState(data) };
+      const panel = flowPanel(
+        { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1, playback },
+        scene,
+      );
+      for (const size of [
+        { width: 630, height: 220 },
+        { width: 300, height: 40 },
+        { width: 1, height: 1 },
+      ]) {
+        const { areas, description } = capture((surface) =>
+          panel.draw(surface, { x: 0, y: 0, ...size }),
+        ).result;
+        expect(new Set(areas.flatMap(({ agent }) => agent ?? [])).size).toBe(agents);
+        expect(description).toContain(scene.note.text);
+        expect(JSON.stringify([description, panel.table()])).not.toMatch(/NaN|null|undefined/);
+      }
+    });
 
-  it('is the same after a rewind', () => {
-    const { scene, sceneAt } = look(layout, 1.05);
-    expect(sceneAt(3)).not.toEqual(scene);
-    expect(sceneAt(1.05)).toEqual(scene);
-  });
-});
+    it('is the same after a rewind', () => {
+      const { scene, sceneAt } = look(layout, 1.05);
+      expect(sceneAt(3)).not.toEqual(scene);
+      expect(sceneAt(1.05)).toEqual(scene);
+    });
+  },
+);
 
 describe('training', () => {
   it('has the others wait for slow workers only if it is synchronous', () => {

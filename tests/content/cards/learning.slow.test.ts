@@ -9,6 +9,7 @@ import {
   finalGap,
   expectClaims,
   explainCard,
+  lineOf,
   listHeadlines,
   type Said,
 } from './shipped.ts';
@@ -129,6 +130,45 @@ it('changing-picture names sharing where the group sees more than one agent does
   expect(findText(all, 15, { [CLUES]: 7, 'environment.changeSeconds': 5 })).toMatch(/changes before/);
 });
 
+it('shared-notebook says whether a larger team gains, and names the switch that decides it', async () => {
+  const all = await listHeadlines('shared-notebook');
+  const isOn = ({ setting }: Said, key: string): boolean => setting(`environment.${key}`) === true;
+  const hasLiar = ({ setting }: Said): boolean => setting('faults.0.enabled') === true;
+  const guided = 'environment.guided';
+  expectClaims(all, [
+    [/helps a larger team/, (said) => changeOf(said, 0) > 0 && finalGap(said) > 0],
+    [/all can use/, ({ metric }) => metric(0, guided, 64) > metric(1, guided, 64) + 20],
+    [/Beyond about (\d+)/, (said, size) => bendsAt(said, 0, size)],
+    [
+      /wear it out sooner.* best with (\d+)/,
+      (said, size) =>
+        isOn(said, 'rewrites') &&
+        said.mean(0, size) === Math.max(...lineOf(said, 0)) &&
+        said.mean(0, size) > Math.max(said.mean(0, 1), said.mean(0, 64)) + 2,
+    ],
+    [/spoils a shared notebook/, (said) => hasLiar(said) && said.mean(0) < said.mean(1)],
+    [/^Without rewriting, one liar/, (said) => hasLiar(said) && !isOn(said, 'rewrites')],
+    [/add (\d+)% to the cost/, (said, extra) => isOn(said, 'checks') && extra > 0 && extra <= 50],
+  ]);
+});
+
+it('shared-notebook falls with size unless rewrites mend enough mistakes', async () => {
+  const all = await listHeadlines('shared-notebook');
+  function fallWith(mends: number): number {
+    const said = all.find(
+      ({ values }) =>
+        values['environment.mends'] === mends &&
+        values['environment.wrongFirst'] === 0.1 &&
+        values['environment.rewrites'] &&
+        !values['environment.checks'] &&
+        !values['faults.0.enabled'],
+    )!;
+    return said.mean(0, 4) - said.mean(0, 64);
+  }
+  expect(fallWith(0.02)).toBeGreaterThan(15);
+  expect(fallWith(0.2)).toBeLessThan(0);
+});
+
 it('does not count the pixels of a crashed agent as seen', () => {
   const read = experiment(findExample('changing-picture'));
   const commands = [{ time: 1, do: 'crash' as const, agent: 0 }];
@@ -148,6 +188,7 @@ it.each<[string, ByPath, RegExp]>([
   ['team-reward', {}, /makes 2% of its score.*credit assignment.*a team score can win/],
   ['team-reward', { agents: 1 }, /^An agent’s score comes from its own choice alone/],
   ['larger-world', {}, /the route has 6 steps, .* the route has 30 steps/],
+  ['shared-notebook', {}, /a note for 9\d% of its tasks with shared notes, and for 3\d% with private/],
   ['changing-picture', { agents: 4 }, /sees 7 of the 49 pixels, and 4 agents see 28 between them/],
 ])('“Why?” on %s with %o gives the cause that applies', async (id, values, cause) => {
   expect(await explainCard(id, values)).toMatch(cause);
