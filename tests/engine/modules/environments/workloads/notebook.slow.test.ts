@@ -123,7 +123,7 @@ describe('what the page shows', () => {
       const notebooks = scene.kind === 'flow' && scene.layout === 'notebooks' ? scene.notebooks : [];
       return notebooks.map((grades) => grades.filter((grade) => grade !== MISSING_NOTE));
     }
-    expect(notebooksAt(1.5)).toEqual(new Array(3).fill([WRONG_NOTE]));
-    expect(notebooksAt(1.99)).toEqual(new Array(3).fill([WRONG_NOTE, WRONG_NOTE, WRONG_NOTE]));
+    expect(notebooksAt(1.5)).toEqual(range(3).map(() => [WRONG_NOTE]));
+    expect(notebooksAt(1.99)).toEqual(range(3).map(() => [WRONG_NOTE, WRONG_NOTE, WRONG_NOTE]));
   });
 });
