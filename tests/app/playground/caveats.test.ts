@@ -19,7 +19,9 @@ it('the team model’s caveat stands only under the examples that rank designs',
     ]);
   expect(ids).not.toContain('llm-relay');
   expect(listCaveats(catalog, { ...tweakNamed('team-designs'), pinned: [] })).toHaveLength(1);
-  expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined })).toHaveLength(1);
+  expect(listCaveats(catalog, { ...tweakNamed('trust'), example: undefined, design: 'run 1' })).toHaveLength(
+    1,
+  );
 });
 
 it('an example’s own caveat replaces that of its modules', () => {

@@ -3,6 +3,7 @@ import { shortenCitation } from '../../../src/app/playground/slide/store/citatio
 import { describeMethod, findLink } from '../../../src/app/playground/slide/store/footer.ts';
 import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { toggleOption } from '../../../src/document/comparison.ts';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
@@ -34,6 +35,15 @@ describe('a slide’s footer', () => {
   ])('of %s says “%s”', (id, method) => {
     const document = open(`playground?example=${id}`);
     expect(describeMethod(catalog, document, document.scenario, [])).toBe(method);
+  });
+
+  it('does not give one design’s option as a setting of all', () => {
+    const compared = ['ring', 'tree', 'grid'].reduce(
+      (document, id) => toggleOption(catalog, document, { path: 'topology' }, id),
+      open('playground?example=changing-picture'),
+    );
+    expect(compared.scenario.topology.id).toBe('ring');
+    expect(describeMethod(catalog, compared, compared.scenario)).not.toContain('Ring');
   });
 
   it('cites the module that the designs differ in, once they are no longer a card’s', () => {

@@ -190,18 +190,27 @@ test('a slide from the Scaling tab has that tab’s headline', async ({ playgrou
   expect((await readSlide(page)).replace(/\s/g, '')).toContain(shown.replace(/\s/g, ''));
 });
 
-test('a learning curve has a kept run that has no picture', async ({ playground, page }) => {
+test('a learning curve has the kept runs without a picture, and names one that it leaves out', async ({
+  playground,
+  page,
+}) => {
   const document = findShipped('playground?example=shared-q-learning')!;
   const kept = [1, 2, 3].map((seed) => ({
     scenario: { ...document.scenario, seed },
     commands: [],
     name: `Mine ${seed}`,
   }));
-  await playground.open(encodeLink({ ...document, pinned: [...document.pinned, ...kept] }));
+  const elsewhere = {
+    scenario: findShipped('playground?example=bandit-strategies')!.scenario,
+    commands: [],
+    name: 'Bandit',
+  };
+  await playground.open(encodeLink({ ...document, pinned: [...document.pinned, ...kept, elsewhere] }));
   await expect(page.locator('.playground-pane').first()).toBeVisible();
   expect(await page.locator('.playground-pane').count()).toBeLessThan(5);
   const curve = page.getByRole('figure').filter({ hasText: 'Learning curve' });
   await expect(curve.getByRole('img').first()).toHaveAttribute('aria-label', /Mine 1.*Mine 2.*Mine 3/);
+  await expect(curve.getByText('without “Bandit”')).toBeVisible();
   await curve.hover();
   await curve.getByRole('button', { name: /^Export/ }).click();
   const table = await playground.download('Data as CSV');

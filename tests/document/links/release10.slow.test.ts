@@ -60,9 +60,13 @@ describe.each(Object.keys({ ...cards, ...systems }))('a link and a file of %s', 
   });
 
   it('are saved again with their runs, titles, measurements and menus', () => {
-    const { scenario, pinned, view, display } = saved;
-    for (const { document } of [loadJson(saved), loadLink(link)])
+    const { scenario, pinned, view } = saved;
+    // Notes are saved under ids now.
+    const { runNotes = {}, ...display } = saved.display;
+    for (const { document } of [loadJson(saved), loadLink(link)]) {
       expect(documentToJson(document)).toMatchObject({ scenario, view, display, ...(pinned && { pinned }) });
+      expect(Object.values(document.display?.runNotes ?? {})).toEqual(Object.values(runNotes));
+    }
   });
 });
 

@@ -23,6 +23,7 @@ import {
 } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
+import { toFormerForm } from '../../../src/document/links/formerForm.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import {
@@ -118,7 +119,13 @@ describe('a student’s work', () => {
   });
 
   it('was stored under the same key in every revision of the models', () => {
-    const ids = [2, MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
+    // Under revision 2, runs had no ids yet.
+    const steps = lesson.steps.map((step) => ({
+      ...step,
+      playground: toFormerForm(step.playground) as typeof step.playground,
+    }));
+    const later = [MODEL_REVISION, MODEL_REVISION + 1].map((models) => packLesson({ ...lesson, models }));
+    const ids = [packLesson({ ...lesson, steps, models: 2 }), ...later];
     expect(new Set(ids.map(formerProgressKey))).toEqual(new Set([hashLessonText(ids[0])]));
     expect(formerProgressKey(packLesson({ ...lesson, title: 'Other' }))).not.toBe(hashLessonText(ids[0]));
   });
