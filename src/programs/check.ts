@@ -23,6 +23,8 @@ export interface Baseline {
   learner: Choice;
   metric: string;
   share: number;
+  /** The learner must also do better than it does when all its messages are lost. */
+  needsMessages?: boolean;
 }
 
 export interface CheckSettings {

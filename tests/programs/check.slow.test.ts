@@ -1,9 +1,15 @@
 import { describe, expect, it } from 'vitest';
 import { createCheckRunner } from '../../src/programs/checks/runner.ts';
+import { buildRoster } from '../../src/app/lessons/results/store/roster.ts';
+import { identifyLesson } from '../../src/app/lessons/store/identity.ts';
+import { noProgress } from '../../src/app/lessons/store/progress.ts';
+import { encodeResultFile } from '../../src/app/lessons/store/resultFile.ts';
+import { withEvent, workOf } from '../../src/app/lessons/store/work.ts';
 import { loadLink } from '../../src/document/links/load.ts';
 import { programsOf } from '../../src/engine/contract/program.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { programming } from '../../src/teaching/lessons/library/programming.ts';
+import { releasedLessons } from '../../src/teaching/lessons/released.ts';
 import { check } from '../../src/node/package/check.ts';
 import { atOnce } from '../../src/engine/contract/resumable.ts';
 import { metricValues } from '../../src/engine/kernel/outcome.ts';
@@ -12,7 +18,7 @@ import { planCheck } from '../../src/programs/checks/plan.ts';
 import { drawAimedTrial } from '../../src/programs/checks/trial.ts';
 import { runCheck } from '../../src/programs/runCheck.ts';
 import { type CheckReport, type CheckSettings, describeTried } from '../../src/programs/check.ts';
-import { forgetfulPaxos } from '../../src/programs/sources/exercises.ts';
+import { forgetfulPaxos, revise, sharingUcb, solitaryUcb } from '../../src/programs/sources/exercises.ts';
 import { starters } from '../../src/programs/starters.ts';
 import { trialCount } from '../helpers/sample.ts';
 import { correct } from './bugs/mutants.ts';
@@ -49,16 +55,44 @@ describe('each exercise', () => {
     onTimer: { tell() { me.decide(me.input); me.broadcast('value', me.input); me.after(1, 'tell'); } },
     onMessage: { value: (value) => me.decide(value) },
   });`;
+  const exploreLess: [string, string] = ['2 *', '0.2 *'];
+  const ignoreOthers: [string, string] = ['record(result);', ''];
   it.each([
     { number: 4, source: leadsAlone, reason: 'election' },
     { number: 5, source: decidesAlone, reason: 'consensus' },
     { number: 6, source: 'agent({ act: () => 2 });', reason: 'baseline' },
+    { number: 6, source: revise(solitaryUcb, exploreLess), reason: 'baseline' },
+    { number: 6, source: revise(sharingUcb, exploreLess, ignoreOthers), reason: 'baseline' },
   ])('$number refuses a program that avoids the problem', async ({ number, source, reason }) => {
     const { scenario, view } = programming.lesson.steps[number - 1].playground ?? expect.unreachable();
     const [{ family }] = programsOf(scenario);
     const { check: settings = {} } = view;
     const shortcut = { ...scenario, [family]: { id: 'custom', source } };
     expect(await findBroken(shortcut, settings, settings.runs ?? 200)).toEqual([reason]);
+  });
+
+  it('6 accepts agents that explore less and also share', async () => {
+    const { scenario, view } = programming.lesson.steps[5].playground ?? expect.unreachable();
+    const learner = { id: 'custom', source: revise(sharingUcb, exploreLess) };
+    expect(await findBroken({ ...scenario, learner }, view.check ?? {}, 10)).toEqual([]);
+  });
+
+  it('6 grades a solution without messages on the version that it solved', async () => {
+    const { lesson } = programming;
+    const earlier = releasedLessons.findLast(
+      ({ title, steps }) =>
+        title === lesson.title && !steps[5].playground?.view.check?.baseline?.needsMessages,
+    )!;
+    const program = { id: 'custom', source: revise(solitaryUcb, exploreLess) };
+    const work = withEvent(earlier, workOf(earlier, noProgress), 5, { kind: 'passed', program });
+    // The student opens the new version before handing in.
+    const text = encodeResultFile('A', identifyLesson(lesson), workOf(lesson, { ...noProgress, work }));
+    const { students } = buildRoster(
+      [{ fileName: '', result: JSON.parse(text) }],
+      [lesson, ...releasedLessons],
+    );
+    const { scenario, view } = students[0].marks[5].task?.step.playground ?? expect.unreachable();
+    expect(await findBroken({ ...scenario, learner: program }, view.check ?? {}, 10)).toEqual([]);
   });
 });
 

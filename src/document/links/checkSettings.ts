@@ -26,7 +26,8 @@ const rules: Record<keyof CheckSettings, FieldRule> = {
       isObject(value) &&
       isObject(value.learner) &&
       shortText.accepts(value.metric) &&
-      positive.accepts(value.share),
+      positive.accepts(value.share) &&
+      ['undefined', 'boolean'].includes(typeof value.needsMessages),
     expected:
       'an object such as { "learner": { "id": "ucb1" }, "metric": "environment.regret", "share": 0.5 }',
   },

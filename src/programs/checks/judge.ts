@@ -140,23 +140,34 @@ function explainStop({ verdict, now }: World, { properties }: CheckPlan): Broken
     : [ERROR_PROPERTY, { time: now, text: programErrorIn(verdict) ?? verdict.text }];
 }
 
-/** Repeats the trial with the baseline learner. Returns a sentence if the program does not beat it by enough. */
+/** Repeats the trial with the baseline learner, and without messages. Returns a sentence if the program falls short. */
 function* compareWithBaseline(
   plan: CheckPlan,
   result: TrialResult,
   baseline: Baseline,
 ): Resumable<string | null> {
   const { world, scenario, commands } = result;
-  const { learner, metric, share } = baseline;
-  const other = new World(yield* assembleParts(yield* completing({ ...scenario, learner })), commands);
-  yield* new TrialRun(plan, other).advance(world.now);
+  const { learner, metric, share, needsMessages } = baseline;
+  function* repeat(changed: Scenario, events = commands): Resumable<[World, number]> {
+    const other = new World(yield* assembleParts(yield* completing(changed)), events);
+    yield* new TrialRun(plan, other).advance(world.now);
+    return [other, (yield* readMetrics(other, [metric]))[metric]];
+  }
   const own = (yield* readMetrics(world, [metric]))[metric];
-  const reference = (yield* readMetrics(other, [metric]))[metric];
+  const [other, reference] = yield* repeat({ ...scenario, learner });
   if (Number.isNaN(reference))
     throw new RangeError(`check.baseline.metric: "${metric}"; expected a metric of the scenario`);
-  if (own <= share * reference) return null;
   const name = other.layer('learner')?.module.label;
-  return `The program has ${formatNumber(own)} and the baseline (${name}) has ${formatNumber(reference)}; expected at most ${formatNumber(share * reference)}.`;
+  if (!(own <= share * reference))
+    return `The program has ${formatNumber(own)} and the baseline (${name}) has ${formatNumber(reference)}; expected at most ${formatNumber(share * reference)}.`;
+  if (!needsMessages) return null;
+  const cuts = Array.from(
+    { length: scenario.agents },
+    (_, agent): Command => ({ time: 0, do: 'isolate', agent }),
+  );
+  const [, alone] = yield* repeat(scenario, [...cuts, ...commands.filter((one) => one.do !== 'heal')]);
+  if (own < alone) return null;
+  return `The program has ${formatNumber(own)}, and ${formatNumber(alone)} if every message is lost; expected the agents to gain from their messages.`;
 }
 
 /** Gives the program its time to recover. Returns the goals that it misses, unless the run stops first. */

@@ -54,6 +54,7 @@ export function listProperties(
   if (baseline) {
     const name = baseline.metric.slice(baseline.metric.lastIndexOf('.') + 1);
     labels.baseline = `The ${name} is at most ${Math.round(100 * baseline.share)}% of the baseline’s`;
+    if (baseline.needsMessages) labels.baseline += ', and lower than without messages';
   }
   return Object.entries(labels).map(([id, label]) => ({ id, label }));
 }

@@ -122,7 +122,7 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Learning together',
-        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it.',
+        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it. Exploring less is not enough: Check also cuts them off from each other, and they must then do worse.',
         ...stage(
           programScenario('learner', solitaryUcb, {
             agents: 8,
@@ -137,7 +137,12 @@ export const programming: BuiltInLesson = {
               runs: 10,
               settleSeconds: 200,
               rotatesArms: true,
-              baseline: { learner: { id: 'ucb1' }, metric: 'environment.regret', share: 0.6 },
+              baseline: {
+                learner: { id: 'ucb1' },
+                metric: 'environment.regret',
+                share: 0.6,
+                needsMessages: true,
+              },
             },
           },
         ),
@@ -148,7 +153,7 @@ export const programming: BuiltInLesson = {
           solution: sharingUcb,
         },
         notes:
-          'Check moves the best arm in each run. Exploring less can also pass. Ask what it risks, and how little sharing is enough.',
+          'Check moves the best arm in each run. Exploring less also lowers the regret, but passes only with sharing. Ask what it risks, and how little sharing is enough.',
       },
     ],
     takeaway:
