@@ -4,8 +4,8 @@ import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
 import { type CheckedAttempt, withAttempt } from './store/attempts.ts';
 import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
-import { applyChanges, type Changes, changesOf } from './store/changes.ts';
-import { runAdjustments, runCheck } from './store/runCheck.ts';
+import { applyChanges, type Changes } from './store/changes.ts';
+import { restrictAttempt, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
 import type { StepWork, WorkEvent } from './store/work.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
@@ -128,13 +128,15 @@ export function useChallenge(
     if (!signal.aborted) setChecking(false);
   }
 
-  /** Whatever the learner changed by other routes than the step's controls is put back. */
-  async function checkAttempt(challenge: Challenge, attempt: Attempt): Promise<void> {
-    const { set } = changesOf(step, start, attempt);
-    const adjustments =
-      step.controls && (await runAdjustments(challenge, start, set, controller.state.catalog));
-    const changes = changesOf(step, start, attempt, adjustments);
-    await evaluate(challenge, applyChanges(step, start, changes, adjustments), changes);
+  async function checkAttempt(challenge: Challenge, tried: Attempt): Promise<void> {
+    const { attempt, changes } = await restrictAttempt(
+      step,
+      challenge,
+      start,
+      tried,
+      controller.state.catalog,
+    );
+    await evaluate(challenge, attempt, changes);
     setChecks((count) => count + 1);
     if (Object.keys(changes.set).length + changes.actions.length > 0) setCheckedChange(true);
   }

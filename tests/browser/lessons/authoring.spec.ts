@@ -23,7 +23,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await addStep(app, { 'Step title': 'Hurry', Text: MARKUP });
   await app.press('Edit lesson');
 
-  await app.press('2. Hurry');
+  await expect(app.input('Step title')).toHaveValue('Hurry');
   await app.press('Move up');
   await app.press('Add challenge');
   await app.input('Checked at (simulated seconds)').fill('10');
@@ -36,6 +36,9 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await app.button('Use these settings').waitFor();
   await app.press('Use these settings');
   await expect(page.getByText('Its solution meets every goal.')).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Fanout' }).uncheck();
+  await expect(page.getByText(/Students cannot reach its solution.*fanout/i)).toBeVisible();
+  await page.getByRole('checkbox', { name: 'Fanout' }).check();
   await app.press('2. Compare');
   await app.press('Add prediction');
   await app.input('Option 1').fill('Gossip wins');

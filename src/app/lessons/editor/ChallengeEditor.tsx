@@ -1,10 +1,12 @@
 import { X } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
+import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { type Challenge, type Goal, hasBound, MAX_GOALS } from '../../../teaching/lessons/lesson.ts';
-import { applySolution, attemptOf, type ChallengeResult } from '../store/challenge.ts';
+import { applySolution, type Attempt, attemptOf, type ChallengeResult } from '../store/challenge.ts';
+import type { Permissions } from '../store/changes.ts';
 import { listQuantities } from '../store/newParts.ts';
-import { runCheck } from '../store/runCheck.ts';
+import { restrictAttempt, runCheck } from '../store/runCheck.ts';
+import { scenarioDifferences } from '../../../document/differences.ts';
 import type { Catalog } from '../../../document/parameters.ts';
 import { computeSeries } from '../../session/client.ts';
 import { labelWithUnit } from '../../common/format.ts';
@@ -16,25 +18,28 @@ import { IconButton, LineField, NumberField, SelectField, TextField } from './fi
 /** The trial waits for a pause in typing. */
 const TRIAL_DELAY_MS = 300;
 
-interface ChallengeEditorProps {
+interface ChallengeEditorProps extends Permissions {
   challenge: Challenge;
   document: PlaygroundDocument;
-  controls?: readonly string[];
   catalog: Catalog;
   onChange(challenge: Challenge | undefined): void;
 }
 
 interface TrialOutcome {
   result?: ChallengeResult;
-  /** The result of the recorded solution. */
+  /** The result of the recorded solution, as far as students can make it. */
   solutionResult?: ChallengeResult;
+  /** The parts of the solution that they cannot make. */
+  withheld?: readonly string[];
   error?: string;
 }
 
-function describeTrial({ result, solutionResult, error }: TrialOutcome): string {
+function describeTrial({ result, solutionResult, withheld = [], error }: TrialOutcome): string {
   if (!result) return error ?? 'Simulating the step…';
   if (result.isSolved) return 'The step already meets every goal. Tighten a bound.';
   if (!solutionResult) return 'The challenge starts unsolved. To record a solution, solve it in the preview.';
+  if (!solutionResult.isSolved && withheld.length > 0)
+    return `Students cannot reach its solution, because the step does not offer what it needs: ${withheld.join('; ')}.`;
   return `The challenge starts unsolved. Its solution ${solutionResult.isSolved ? 'meets every' : 'misses a'} goal.`;
 }
 
@@ -42,16 +47,27 @@ function describeTrial({ result, solutionResult, error }: TrialOutcome): string 
 function Trial({
   challenge: { seconds, goals, solution },
   document,
+  controls,
+  actions,
   catalog,
 }: ChallengeEditorProps): ReactNode {
   const [outcome, setOutcome] = useState<TrialOutcome>({});
   useEffect(() => {
     const request = new AbortController();
-    const check = (run: RunSpec): Promise<ChallengeResult> =>
-      runCheck({ seconds, goals }, attemptOf(document, run), catalog, request.signal);
+    const challenge = { seconds, goals };
+    const check = (attempt: Attempt): Promise<ChallengeResult> =>
+      runCheck(challenge, attempt, catalog, request.signal);
+    async function checkSolution(): Promise<TrialOutcome> {
+      if (!solution) return {};
+      const whole = attemptOf(document, applySolution(document, solution));
+      const { attempt } = await restrictAttempt({ controls, actions }, challenge, document, whole, catalog);
+      const withheld = scenarioDifferences(catalog, whole.scenario, attempt.scenario).map(({ text }) => text);
+      if (attempt.actions.length < whole.actions.length) withheld.push('actions such as crashes');
+      return { solutionResult: await check(attempt), withheld };
+    }
     const timer = setTimeout(() => {
-      Promise.all([check(document), solution && check(applySolution(document, solution))]).then(
-        ([result, solutionResult]) => setOutcome({ result, solutionResult }),
+      Promise.all([check(attemptOf(document, document)), checkSolution()]).then(
+        ([result, ofSolution]) => setOutcome({ result, ...ofSolution }),
         (cause: Error) => request.signal.aborted || setOutcome({ error: cause.message }),
       );
     }, TRIAL_DELAY_MS);
@@ -60,7 +76,7 @@ function Trial({
       request.abort();
       setOutcome({});
     };
-  }, [seconds, goals, solution, document, catalog]);
+  }, [seconds, goals, solution, document, controls, actions, catalog]);
   return (
     <div className="share-field share-warning" role="status">
       <p>

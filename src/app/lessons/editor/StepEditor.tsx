@@ -85,6 +85,7 @@ export function StepEditor({ step, isTour, onChange, children }: StepEditorProps
           challenge={challenge}
           document={playground}
           controls={step.controls}
+          actions={step.actions}
           catalog={catalog}
           onChange={(next) => update({ challenge: next })}
         />

@@ -21,7 +21,7 @@ export interface Changes {
 }
 
 type Settings = Changes['set'];
-type Permissions = Pick<Stage, 'controls' | 'actions'>;
+export type Permissions = Pick<Stage, 'controls' | 'actions'>;
 
 /** `single` and `several` are the module families, of which a scenario has one or a list. */
 export const ALL_CONTROLS = ['agents', 'seed', ...single, ...several];

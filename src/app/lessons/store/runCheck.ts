@@ -3,7 +3,7 @@ import type { Catalog } from '../../../document/parameters.ts';
 import { openSeries } from '../../session/client.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { findAdjustments } from './adjustments.ts';
-import type { Changes } from './changes.ts';
+import { applyChanges, type Changes, changesOf, type Permissions } from './changes.ts';
 import { type Attempt, type ChallengeResult, checkChallenge, type Start } from './challenge.ts';
 
 /** Checks an attempt at a challenge in the background worker. Aborting stops the simulation and rejects. */
@@ -35,3 +35,17 @@ export const runAdjustments = (
   findAdjustments(catalog, scenario, set, (...choice) =>
     callEditor((editor) => editor.chooseModule(...choice, seconds)),
   );
+
+/** The attempt without whatever was changed by other routes than the step's controls, and the changes that remain. */
+export async function restrictAttempt(
+  step: Permissions,
+  challenge: Challenge,
+  start: Start,
+  attempt: Attempt,
+  catalog: Catalog,
+): Promise<{ attempt: Attempt; changes: Changes }> {
+  const { set } = changesOf(step, start, attempt);
+  const adjustments = step.controls && (await runAdjustments(challenge, start, set, catalog));
+  const changes = changesOf(step, start, attempt, adjustments);
+  return { attempt: applyChanges(step, start, changes, adjustments), changes };
+}
