@@ -171,7 +171,14 @@ test('Back shows a guess’s result, and the next class sees the curves as the f
   await app.press('Back');
   await expect(app.group('Your guess')).toContainText('You guessed wrong: Much better');
   await expect(app.group('Your guess')).toHaveAttribute('data-open', 'false');
-  await expect(app.button('Watch again')).toBeVisible();
+  const [replay, control, value] = await Promise.all(
+    [app.button('Watch again'), controlOf(page), controlOf(page).locator('.control')].map((one) =>
+      one.boundingBox(),
+    ),
+  );
+  // It covers no text: it is inside the action's box, and beside the slider.
+  expect(replay!.y).toBeGreaterThanOrEqual(control!.y);
+  expect(replay!.x).toBeGreaterThanOrEqual(value!.x + value!.width);
   // Without a new start, a step that had no guess is as it first was.
   expect(await visit(1)).toBe(first[0]);
 

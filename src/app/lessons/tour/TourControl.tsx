@@ -71,10 +71,12 @@ export function TourControl({ controller, document, action, state, onUndo }: Tou
         {state.hasEffect && swapsRuns(action) && (
           <button
             type="button"
-            className="tour-hint"
+            className="tour-replay"
+            aria-label="Watch again"
+            title="Watch again"
             onClick={() => controller.replay.start(startOfAction(document, action))}
           >
-            <RotateCcw /> Watch again
+            <RotateCcw />
           </button>
         )}
       </>
