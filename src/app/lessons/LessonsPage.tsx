@@ -1,10 +1,11 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../document/links/fragment.ts';
-import { RESULTS_ID } from '../../teaching/lessons/links.ts';
+import { lessonLink, RESULTS_ID } from '../../teaching/lessons/links.ts';
 import { openLesson } from './store/openLesson.ts';
+import { isEmbedded } from '../common/store/embed.ts';
 import { presentingStore } from '../common/store/presentation.ts';
-import type { Route } from '../common/store/route.ts';
+import { replaceHash, type Route } from '../common/store/route.ts';
 import { PresenterBar } from '../share/PresenterTools.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { useAsync } from '../common/useAsync.ts';
@@ -14,11 +15,29 @@ import './lessons.css';
 
 const loadPlayer = async () => (await import('./Player.tsx')).Player;
 const loadTour = async () => (await import('./tour/Tour.tsx')).Tour;
+const loadEmbedded = async () => (await import('./EmbeddedLesson.tsx')).EmbeddedLesson;
 const loadEditor = async () => (await import('./editor/LessonEditor.tsx')).LessonEditor;
 const loadResults = async () => (await import('./results/ResultsPage.tsx')).ResultsPage;
 
-function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
-  const { value: opened, error } = useAsync(id, () => openLesson(id));
+interface OpenedLessonProps {
+  id: string;
+  page?: string;
+  /** Those that an embedded lesson has put in its link. */
+  answers?: string;
+}
+
+async function openWithAnswers({ id, page, answers }: OpenedLessonProps): ReturnType<typeof openLesson> {
+  const opened = await openLesson(id);
+  if (answers === undefined) return opened;
+  (await import('./store/carriedAnswers.ts')).adoptAnswers(opened, answers);
+  // Whoever gets this address next must not get the answers.
+  replaceHash(page ? `${lessonLink(id)}/${page}` : lessonLink(id));
+  return opened;
+}
+
+function OpenedLesson(props: OpenedLessonProps): ReactNode {
+  const { id, page } = props;
+  const { value: opened, error } = useAsync(id, () => openWithAnswers(props));
   if (error !== undefined) return <LessonList problem={`The lesson could not be opened. ${error}`} />;
   if (!opened)
     return (
@@ -27,18 +46,17 @@ function OpenedLesson({ id, page }: { id: string; page?: string }): ReactNode {
       </p>
     );
   const { lesson } = opened;
-  return page === 'notes' && lesson.teacherNotes !== false ? (
-    <TeacherNotes id={id} lesson={lesson} />
-  ) : (
-    <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ ...opened, page }} />
-  );
+  if (page === 'notes' && lesson.teacherNotes !== false) return <TeacherNotes id={id} lesson={lesson} />;
+  const player = <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ ...opened, page }} />;
+  return isEmbedded() ? <Lazy load={loadEmbedded} props={{ opened, children: player }} /> : player;
 }
 
 /** The Lessons section. Its routes are formed in `lessons/links.ts`. */
 export function LessonsPage({ hash }: Route): ReactNode {
   const isPresenting = useStore(presentingStore);
   // "lessons/ID/PAGE" plays a lesson. In "lessons/edit/DRAFT", the last part is the draft's id.
-  const [, id, page] = splitFragment(hash).name.split('/');
+  const { name, query } = splitFragment(hash);
+  const [, id, page] = name.split('/');
   const isEditor = id === 'edit';
   const isLesson = Boolean(id) && !isEditor && id !== RESULTS_ID;
   const isPlayer = isLesson && page !== 'notes';
@@ -48,7 +66,7 @@ export function LessonsPage({ hash }: Route): ReactNode {
       {!id && <LessonList />}
       {isEditor && <Lazy key={page} load={loadEditor} props={{ id: page }} />}
       {id === RESULTS_ID && <Lazy load={loadResults} props={{}} />}
-      {isLesson && <OpenedLesson key={id} id={id} page={page} />}
+      {isLesson && <OpenedLesson key={id} id={id} page={page} answers={query?.get('answers') ?? undefined} />}
     </>
   );
 }

@@ -10,7 +10,7 @@ import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson
 import { encodeLessonFile, packLesson, toStudentId } from '../../../src/teaching/lessons/links.ts';
 import { releasedLessons } from '../../../src/teaching/lessons/released.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
-import { formerProgressKey } from '../../../src/app/lessons/store/progress.ts';
+import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { questions } from '../../../src/content/questions/index.ts';
 import '../../../src/node/package/sandbox.ts';
 import { editor } from '../../../src/worker/playground/editor.ts';

@@ -3,6 +3,7 @@ import { identifyLesson } from '../../../src/app/lessons/store/identity.ts';
 import { encodeResultFile } from '../../../src/app/lessons/store/resultFile.ts';
 import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
 import { encodeLessonFile, lessonLink, packLesson } from '../../../src/teaching/lessons/links.ts';
+import { programming } from '../../../src/teaching/lessons/library/programming.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
 import { expect, type LessonDriver, test } from './fixture.ts';
@@ -167,6 +168,29 @@ test('a result of release 0.14 is graded after its lesson is corrected', async (
   await expect(page.getByText('Class: this draft is incomplete')).toBeVisible();
 });
 
+test('the editor asks which earlier option each reworded one is, and the marks follow', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open(lessonLink(packLesson({ ...quiz('A'), id: undefined })));
+  await app.press('Right');
+  const result = await handIn(app, 'Student 1');
+  await app.press('Edit');
+  await app.press('1. A');
+  await app.input('Option 1').fill('False');
+  await app.input('Option 2').fill('True');
+  await app.input('Option 2 is correct').check();
+  await expect(app.button('Yes, keep their answers')).toBeDisabled();
+  await app.picker('“False” was').selectOption('Wrong');
+  await app.picker('“True” was').selectOption('Right');
+  await app.press('Yes, keep their answers');
+  await lab.open('lessons/results');
+  await expect(app.button('Add files')).toBeVisible();
+  await page.locator('input[type=file]').setInputFiles(result);
+  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain('\nStudent 1,1,0,0,B,1,');
+});
+
 test('an answer in a question step is graded, and own and begun lessons stand first', async ({
   app,
   lab,
@@ -204,6 +228,35 @@ test('in an embedded lesson, Next warns before it forfeits a mark', async ({ app
   await expect(app.button(RIGHT)).toBeVisible();
   await app.press('Reveal');
   await expect(app.button(RIGHT)).toBeHidden();
+});
+
+test('an embedded lesson takes its answers and programs to a tab with other storage', async ({
+  app,
+  page,
+  address,
+}) => {
+  const lesson = { ...quiz('A'), steps: [...quiz('A').steps, programming.lesson.steps[0]] };
+  await page.goto(`${address}?embed#${linkTo(lesson)}`);
+  await app.press('Wrong');
+  await app.picker('Lesson step').selectOption({ index: 1 });
+  const program = page.getByRole('textbox', { name: /Program/ });
+  await program.pressSequentially('// Mine');
+  const link = page.getByRole('link', { name: 'Open in a new tab, with your answers' });
+  const href = await link.evaluate((anchor: HTMLAnchorElement) => anchor.href);
+  await page.goto(`${address}#lessons`);
+  const storage = await page.context().newCDPSession(page);
+  await storage.send('Storage.clearDataForOrigin', { origin: new URL(address).origin, storageTypes: 'all' });
+  await page.reload();
+  await expect(page.getByRole('link', { name: 'Take the tour' })).toBeVisible();
+  await expect(page.getByText('Begun in this browser')).toBeHidden();
+
+  await page.goto(href);
+  await expect(program).toContainText('// Mine');
+  await expect(page).toHaveURL(/\/2$/);
+  expect(stepsIn(await handIn(app, 'Student 1'))).toMatchObject([
+    { answer: 1 },
+    { program: { source: expect.stringContaining('// Mine') } },
+  ]);
 });
 
 test('the tour keeps a guess and its place, and its ending counts the guesses', async ({

@@ -11,7 +11,7 @@ import {
   switchLearner,
   updateProgress,
 } from './storedProgress.ts';
-import { countWork, withEvent, type Work, type WorkEvent, workOf } from './work.ts';
+import { countWork, type StepWork, withEvent, type Work, type WorkEvent, workOf } from './work.ts';
 
 /** A check can end after someone else has started, so the page names the `learner` whose step it was. */
 export function recordWork(opened: OpenedLesson, index: number, event: WorkEvent, learner?: string): void {
@@ -28,11 +28,14 @@ export const recordGuess = (opened: OpenedLesson, index: number, choice: number)
     answers: { ...answers, [stepIdOf(opened.lesson.steps[index], index)]: choice },
   }));
 
+export const exerciseDraftId = (learner: string, { id }: StepWork): string =>
+  `${EXERCISE_PREFIX}${learner}-${id}`;
+
 /** The current learner's work, with the latest code of each exercise that has no passing program. */
 export function collectWork({ progressKey, lesson }: OpenedLesson): Work {
   const work = workOf(lesson, currentProgress(progressKey));
   const steps = work.steps.map((step) => {
-    const draft = draftStore.getState().get(`${EXERCISE_PREFIX}${currentLearner(progressKey)}-${step.id}`);
+    const draft = draftStore.getState().get(exerciseDraftId(currentLearner(progressKey), step));
     const hasPassed = step.isSolved && step.program;
     return draft && !hasPassed ? { ...step, program: { id: PROGRAM_ID, source: draft.source } } : step;
   });

@@ -36,5 +36,3 @@ export function findPlace({ steps }: Lesson, { step, stepId }: Progress): number
   const index = steps.findIndex((one, at) => stepIdOf(one, at) === stepId);
   return Math.max(index, 0);
 }
-
-export { formerProgressKey } from './former/upgrade.ts';

@@ -98,8 +98,9 @@ export function updateProgress(
   const progress = { ...before, ...change(before) };
   const work = workOf(lesson, progress);
   const { browser, count } = startsOf(progressKey);
-  if (work.start) work.start = { ...work.start, of: count };
-  else {
+  if (work.start?.browser === browser) work.start = { ...work.start, of: count };
+  // A learner who came from a frame keeps the start that they had there.
+  else if (!work.start) {
     work.start = { browser, number: count + 1 };
     starts.write(progressKey, { browser, count: count + 1, current: learner });
   }
