@@ -12,7 +12,7 @@ export const raft: Mystery = {
     ...plainScenario,
     agents: 5,
     network: { id: 'constant', meanSeconds: 0.015, loss: 0.02 },
-    protocol: { id: 'raft', ...TIMEOUTS, diskSeconds: 0.001 },
+    protocol: { id: 'raft', ...TIMEOUTS },
     environment: { id: 'records', rate: 20, bytes: 200, timeoutSeconds: 0.25 },
   },
   view: {
@@ -39,7 +39,7 @@ export const raft: Mystery = {
     {
       id: 'timeouts',
       label: 'Election timeouts are too short',
-      strength: [0.0297, 0.0312],
+      strength: [0.0301, 0.0314],
       patch: (seconds) => ({
         'protocol.electionTimeoutMin': seconds,
         'protocol.electionTimeoutMax': seconds + 0.01,
@@ -56,7 +56,7 @@ export const raft: Mystery = {
     {
       id: 'disk',
       label: 'The disks are slow',
-      strength: [0.078, 0.1],
+      strength: [0.088, 0.098],
       patch: (seconds) => ({ 'protocol.diskSeconds': seconds, 'protocol.diskLaw': 'exponential' }),
       repair: { label: 'Cache the writes', set: { 'protocol.diskCached': 0.95 } },
       evidence: 'Nearly every message arrived, but followers took long to reply to new entries.',
@@ -64,7 +64,7 @@ export const raft: Mystery = {
     {
       id: 'loss',
       label: 'Messages get lost',
-      strength: [0.265, 0.31],
+      strength: [0.315, 0.35],
       patch: (loss) => ({ 'network.loss': loss }),
       repair: {
         label: 'Send every message three times',

@@ -112,7 +112,7 @@ export const listLessonExamples = (lesson: string): Entry[] =>
 
 /** For lessons whose first example does not stand for them, or that have none. */
 const lessonPictures: Readonly<Record<string, string>> = {
-  'find-the-cause': 'hot-service',
+  'find-the-cause': 'majority-vote',
   scaling: 'how-far',
   programming: 'scale-free-gossip',
   tour: 'large-gossip',

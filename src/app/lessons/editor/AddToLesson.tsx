@@ -40,7 +40,7 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson,
   };
   if (!replaced) return fresh;
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
-  const { views, controls, challenge, action, ...texts } = rest;
+  const { views, controls, challenge, action, mystery: _mystery, ...texts } = rest;
   // A step shows either a Playground or a question, whose views and controls differ.
   const isSameKind = Boolean(playground) === Boolean(stage.playground);
   if (!choices || !isSameKind) return { ...fresh, ...texts };

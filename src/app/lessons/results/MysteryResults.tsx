@@ -30,7 +30,7 @@ export function MysteryResults({
         <table className="table results-causes">
           <thead>
             <tr>
-              <th scope="col">The cause, and what it was taken for</th>
+              <th scope="col">This cause was taken for</th>
               {causes.map((named, column) => (
                 <th key={named.id} scope="col" title={named.label} aria-label={`Taken for: ${named.label}`}>
                   {letterOf(column)}

@@ -111,6 +111,14 @@ const pictures: Record<string, Arrange> = {
     await playground.page.getByText('Not solved yet.').first().waitFor();
     await playground.seek(0.7);
   },
+  mystery: async (playground, page) => {
+    // The page draws its case at random, and the picture must always show the same one.
+    await page.addInitScript(() => {
+      crypto.getRandomValues = (array) => (array instanceof Uint32Array ? array.fill(3) : array) as never;
+    });
+    await playground.open('lessons/find-the-cause/3');
+    for (const servers of ['8', '32', '24']) await playground.type('Servers', servers);
+  },
   'trace-comparison': fragment('traces?example=team,single'),
 };
 
