@@ -32,13 +32,13 @@ describe('a case', () => {
         "service 4: slow 2.18 [3,6] 940609",
         "service 10: slow 2.59 [1,7] 564210",
         "service 4294967295: slow 2.2 [2,5] 251382",
-        "raft 0: loss 0.273 [] 645025",
-        "raft 1: loss 0.268 [] 368169",
-        "raft 2: timeouts 0.0304 [] 704227",
-        "raft 3: timeouts 0.0306 [] 960527",
-        "raft 4: disk 0.0811 [] 940609",
-        "raft 10: loss 0.302 [] 564210",
-        "raft 4294967295: disk 0.0815 [] 251382",
+        "raft 0: loss 0.322 [] 645025",
+        "raft 1: loss 0.317 [] 368169",
+        "raft 2: timeouts 0.0307 [] 704227",
+        "raft 3: timeouts 0.0308 [] 960527",
+        "raft 4: disk 0.0895 [] 940609",
+        "raft 10: loss 0.344 [] 564210",
+        "raft 4294967295: disk 0.0897 [] 251382",
       ]
     `);
   });

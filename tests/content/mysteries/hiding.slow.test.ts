@@ -15,7 +15,7 @@ import reviewed from './reviewedTexts.json' with { type: 'json' };
 
 /** Adds every text within a value, with "#" for each number. */
 function collectTexts(value: unknown, texts: Set<string>): void {
-  if (typeof value === 'string') texts.add(value.replace(/\d+([.,]\d+)*( m?s\b)?/g, '#'));
+  if (typeof value === 'string') texts.add(value.replace(/\d+([.,]\d+)*( [mµ]?s\b)?/g, '#'));
   else if (typeof value === 'object' && value !== null && !ArrayBuffer.isView(value))
     for (const part of Object.values(value)) collectTexts(part, texts);
 }
