@@ -9,6 +9,7 @@ import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
 import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { encodeCsv } from '../../../src/input/csv.ts';
+import { check } from '../../../src/node/package/check.ts';
 import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
 import { connect } from '../../app/session/helpers.ts';
 
@@ -16,7 +17,8 @@ const runners: Runners = {
   findAdjustments: () => Promise.resolve({}),
   meetsGoals: async (challenge, attempt) =>
     (await checkChallenge(challenge, attempt, new SeriesRun(connect(), attempt), describeCatalog())).isSolved,
-  passesCheck: () => Promise.reject(new Error('No exercise is run here.')),
+  passesCheck: async ({ scenario, view }, protocol) =>
+    (await check({ ...scenario, protocol }, { ...view.check, threads: 0 })).passed,
 };
 
 /** Runs the solutions again, and returns the student's row of the gradebook. */
