@@ -122,7 +122,7 @@ export const programming: BuiltInLesson = {
       },
       {
         title: 'Learning together',
-        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate, so the chart shows the regret to beat. Make them share what they learn, until Check measures at most 60% of it. Exploring less is not enough: Check also cuts them off from each other, and they must then do worse.',
+        text: 'Eight agents each choose among the same five options (arms, in the code) for 200 steps, one a second. Regret is the reward that they lose by not always taking the best one.\n\nThese agents never communicate. Make them share what they learn, until Check measures at most 60% of the regret in the chart. Exploring less is not enough.',
         ...stage(
           programScenario('learner', solitaryUcb, {
             agents: 8,
