@@ -7,7 +7,8 @@ import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './
 import { applyChanges, type Changes } from './store/changes.ts';
 import { restrictAttempt, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
-import type { StepWork, WorkEvent } from './store/work.ts';
+import type { StepWork } from './store/progress.ts';
+import type { WorkEvent } from './store/work.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { showError } from '../common/store/errors.ts';

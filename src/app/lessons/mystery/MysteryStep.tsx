@@ -5,7 +5,8 @@ import { type Diagnosis, drawCase } from '../../../content/mysteries/mystery.ts'
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
 import type { CaseWork } from '../store/cases.ts';
-import type { StepWork, WorkEvent } from '../store/work.ts';
+import type { StepWork } from '../store/progress.ts';
+import type { WorkEvent } from '../store/work.ts';
 import { CaseView } from './CaseView.tsx';
 
 interface MysteryStepProps {

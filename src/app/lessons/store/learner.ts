@@ -11,7 +11,8 @@ import {
   switchLearner,
   updateProgress,
 } from './storedProgress.ts';
-import { countWork, type StepWork, withEvent, type Work, type WorkEvent, workOf } from './work.ts';
+import type { StepWork, Work } from './progress.ts';
+import { countWork, withEvent, type WorkEvent, workOf } from './work.ts';
 
 /** A check can end after someone else has started, so the page names the `learner` whose step it was. */
 export function recordWork(opened: OpenedLesson, index: number, event: WorkEvent, learner?: string): void {

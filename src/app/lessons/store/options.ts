@@ -1,7 +1,6 @@
 /** Which of a prediction's options an answer stands for, after the author has edited them. */
 import type { Prediction } from '../../../teaching/lessons/lesson.ts';
-import { SKIPPED } from './progress.ts';
-import type { Answer } from './work.ts';
+import { type Answer, SKIPPED } from './progress.ts';
 
 /** Punctuation before a digit stays, because it tells 1.5 from 15 and -5 from 5. */
 const simplify = (text: string): string =>

@@ -1,13 +1,61 @@
-/** How far a reader has got in a lesson, as it is stored in the browser. */
+/** What a reader has done in a lesson and how far they have got, as it is stored in the browser. */
 import type { RunSpec } from '../../../content/schema/document.ts';
+import type { Choice } from '../../../engine/contract/scenario.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import type { CheckedAttempt } from './attempts.ts';
+import type { CaseWork } from './cases.ts';
+import type { Changes } from './changes.ts';
 import type { LessonIdentity } from './identity.ts';
 
 /** The answer of a reader who revealed the result without choosing. */
 export const SKIPPED = -1;
 
 type ByStepId<T> = Readonly<Record<string, T | undefined>>;
+
+export interface Answer {
+  /** The position of the chosen option. */
+  answer?: number;
+  /** The options among which it was chosen. */
+  options?: readonly string[];
+}
+
+/** Its answer is the first one to the step's prediction. */
+export interface StepWork extends Answer {
+  /** The step's id. */
+  id?: string;
+  /** The id of the step's prediction. */
+  question?: string;
+  /** The first answers to the questions that the step has in other versions of the lesson, by their ids. */
+  otherAnswers?: Readonly<Record<string, Answer>>;
+  /** The hash of the challenge or exercise, as it was when it was solved. */
+  task?: string;
+  /** The reader's own presses of Check. */
+  attempts?: readonly CheckedAttempt[];
+  isSolved?: boolean;
+  /** In place of `task`, the hash of all the lesson's scenarios. Only `former/upgrade.ts` reads it. */
+  runs?: string;
+  /** The changes with which the challenge was first solved. */
+  solution?: Changes;
+  /** The program that first solved the exercise, with its sliders, or else the latest one. */
+  program?: Choice;
+  /** By the id of the step's mystery, also of any that it has in other versions of the lesson. */
+  cases?: Readonly<Record<string, CaseWork | undefined>>;
+  /** Whether the hint was opened before solving. */
+  sawHint?: boolean;
+  /** When Show a solution was first pressed. */
+  sawSolution?: 'before solving' | 'after solving';
+}
+
+export interface Work {
+  /** One per step, and then those of steps that only other versions of the lesson have. */
+  steps: readonly StepWork[];
+  /** How often Start over was pressed, which releases up to 0.15 offered. */
+  restarts: number;
+  /** The revision of the models when the first task was solved, which may be before an upgrade. */
+  models?: number;
+  /** A random id of the browser, this learner's place among those who began the lesson there, and how many have. */
+  start?: { browser: string; number: number; of?: number };
+}
 
 export interface Progress {
   /** Index of the latest step. The number of steps stands for the summary. Read it with `findPlace`. */

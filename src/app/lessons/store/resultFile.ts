@@ -20,8 +20,7 @@ import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, MAX_ATTEMPTS } from './attempts.ts';
 import type { Changes } from './changes.ts';
 import type { LessonIdentity } from './identity.ts';
-import { SKIPPED } from './progress.ts';
-import type { StepWork, Work } from './work.ts';
+import { SKIPPED, type StepWork, type Work } from './progress.ts';
 
 const RESULT_VERSION = 1;
 

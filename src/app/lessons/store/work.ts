@@ -3,61 +3,16 @@ import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { type Lesson, type Step, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import type { Choice } from '../../../engine/contract/scenario.ts';
 import { isObject } from '../../../engine/contract/values.ts';
-import { type CheckedAttempt, readAttempts, withAttempt } from './attempts.ts';
+import { readAttempts, withAttempt } from './attempts.ts';
 import type { CaseWork } from './cases.ts';
 import type { ChallengeResult } from './challenge.ts';
 import type { Changes } from './changes.ts';
 import { rebuildSteps, upgradeSteps } from './former/upgrade.ts';
 import { hashTask, hasTask, questionIdOf } from './identity.ts';
-import { type Progress, SKIPPED } from './progress.ts';
-
-export interface Answer {
-  /** The position of the chosen option. */
-  answer?: number;
-  /** The options among which it was chosen. */
-  options?: readonly string[];
-}
+import { type Answer, type Progress, SKIPPED, type StepWork, type Work } from './progress.ts';
 
 /** The chosen option in the words that the reader saw. */
 export const chosenText = ({ answer = SKIPPED, options }: Answer): string | undefined => options?.[answer];
-
-/** Its answer is the first one to the step's prediction. */
-export interface StepWork extends Answer {
-  /** The step's id. */
-  id?: string;
-  /** The id of the step's prediction. */
-  question?: string;
-  /** The first answers to the questions that the step has in other versions of the lesson, by their ids. */
-  otherAnswers?: Readonly<Record<string, Answer>>;
-  /** The hash of the challenge or exercise, as it was when it was solved. */
-  task?: string;
-  /** The reader's own presses of Check. */
-  attempts?: readonly CheckedAttempt[];
-  isSolved?: boolean;
-  /** In place of `task`, the hash of all the lesson's scenarios. Only `former/upgrade.ts` reads it. */
-  runs?: string;
-  /** The changes with which the challenge was first solved. */
-  solution?: Changes;
-  /** The program that first solved the exercise, with its sliders, or else the latest one. */
-  program?: Choice;
-  /** By the id of the step's mystery, also of any that it has in other versions of the lesson. */
-  cases?: Readonly<Record<string, CaseWork | undefined>>;
-  /** Whether the hint was opened before solving. */
-  sawHint?: boolean;
-  /** When Show a solution was first pressed. */
-  sawSolution?: 'before solving' | 'after solving';
-}
-
-export interface Work {
-  /** One per step, and then those of steps that only other versions of the lesson have. */
-  steps: readonly StepWork[];
-  /** How often Start over was pressed, which releases up to 0.15 offered. */
-  restarts: number;
-  /** The revision of the models when the first task was solved, which may be before an upgrade. */
-  models?: number;
-  /** A random id of the browser, this learner's place among those who began the lesson there, and how many have. */
-  start?: { browser: string; number: number; of?: number };
-}
 
 /** Solutions that were stored without a revision are from this one at the latest. */
 const UNRECORDED_REVISION = 2;

@@ -4,8 +4,7 @@ import type { CsvCell } from '../../../../input/csv.ts';
 import { type CheckedAttempt, readAttempts } from '../../store/attempts.ts';
 import { meetsGoal } from '../../store/challenge.ts';
 import { hasTask } from '../../store/identity.ts';
-import { SKIPPED } from '../../store/progress.ts';
-import type { StepWork } from '../../store/work.ts';
+import { SKIPPED, type StepWork } from '../../store/progress.ts';
 import type { Mark } from './marks.ts';
 import type { Student } from './roster.ts';
 

@@ -6,7 +6,8 @@ import { upgradeResult } from '../../store/former/upgrade.ts';
 import { hashTask, hasTask, questionIdOf, type Version } from '../../store/identity.ts';
 import { findAnswer } from '../../store/options.ts';
 import type { StudentResult } from '../../store/resultFile.ts';
-import { listAnswers, type StepWork } from '../../store/work.ts';
+import type { StepWork } from '../../store/progress.ts';
+import { listAnswers } from '../../store/work.ts';
 
 /** A part is absent if the student's version of the lesson lacked it, or is not known. It then counts for nothing. */
 export interface Mark {

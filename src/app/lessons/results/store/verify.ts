@@ -7,7 +7,7 @@ import { errorText } from '../../../../engine/contract/values.ts';
 import { formatQuantity } from '../../../common/format.ts';
 import type { Attempt, Start } from '../../store/challenge.ts';
 import { allowedSettings, applyChanges, type Changes } from '../../store/changes.ts';
-import type { StepWork } from '../../store/work.ts';
+import type { StepWork } from '../../store/progress.ts';
 import type { Verification } from './grades.ts';
 
 const TIME_LIMIT_SECONDS = 60;

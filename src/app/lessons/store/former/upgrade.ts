@@ -21,9 +21,8 @@ import {
   type Version,
   withFrozenIds,
 } from '../identity.ts';
-import type { Progress } from '../progress.ts';
+import type { Progress, StepWork } from '../progress.ts';
 import type { StudentResult } from '../resultFile.ts';
-import type { StepWork } from '../work.ts';
 
 /** The revision of the models that stored keys were hashed with, whatever the present one. */
 const KEY_REVISION = 2;
