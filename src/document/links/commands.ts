@@ -24,6 +24,7 @@ const rules: Record<keyof Command, FieldRule> = {
   },
   agent: wholeNumber,
   target: shortText,
+  aliases: listOf(shortText, 'a list of names'),
   role: oneOf(['leader']),
   action: shortText,
   from: wholeNumber,
@@ -38,6 +39,7 @@ const rules: Record<keyof Command, FieldRule> = {
     expected: 'a number, text, true, false or a table',
   },
   groups: listOf(wholeNumber, 'a list of whole numbers'),
+  share: nonNegative,
 };
 
 function readCommand(json: unknown, path: string): Command {

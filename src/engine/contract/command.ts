@@ -31,6 +31,8 @@ export interface Command {
   agent?: number;
   /** The name that a module gives `agent`, such as "Inventory #2". A run that has this name acts on that agent. */
   target?: string;
+  /** What compared designs call that agent. A run without `target` acts on the first of these names that it has. */
+  aliases?: readonly string[];
   /** `agent` was the leader, so the command acts on whichever agent leads when it is due. */
   role?: 'leader';
   action?: string;
@@ -43,6 +45,8 @@ export interface Command {
   path?: string;
   value?: Value;
   groups?: readonly number[];
+  /** The share of the agents that group 1 was given, if `groups` has been rounded to another size. It affects no run. */
+  share?: number;
 }
 
 /** Whether a command names one message by its arrival time, which holds only in the run as it was recorded. */

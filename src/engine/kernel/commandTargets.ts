@@ -29,8 +29,11 @@ export function withTarget(world: WorldContext, command: Command): Command {
 }
 
 /** The number of the agent that a command names in this run, or -1. */
-export const findNamedAgent = (world: WorldContext, { target }: Command): number =>
-  target === undefined ? -1 : (listModuleNames(world)?.indexOf(target) ?? -1);
+export function findNamedAgent(world: WorldContext, { target, aliases = [], role }: Command): number {
+  const wanted = [...(target === undefined ? [] : [target]), ...(role ? [] : aliases)];
+  const names = wanted.length > 0 ? (listModuleNames(world) ?? []) : [];
+  return wanted.map((name) => names.indexOf(name)).find((agent) => agent >= 0) ?? -1;
+}
 
 /**
  * A stored command with the number that its agent has in this run. A compared design may have no agent of that name, and

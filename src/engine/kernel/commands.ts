@@ -10,16 +10,19 @@ export function applyCommand(world: WorldContext, command: Command): void {
   const { agent = -1, from = -1, to = -1, value } = command;
   const mark = (text: string, subject = -1): void =>
     world.note(command.do, text, subject < 0 ? undefined : subject, 'command');
+  const markNoEffect = (state: string): void =>
+    world.note('no effect', `Agent ${agent} was ${state}.`, agent);
   switch (command.do) {
     case 'set':
       world.set(command.path as string, value ?? 0);
       return mark(`${command.path} = ${String(value)}.`);
     case 'crash':
-      return world.crash(agent);
+      return world.alive[agent] ? world.crash(agent) : markNoEffect('already down');
     case 'restart':
-      return world.restart(agent);
+      return world.alive[agent] ? markNoEffect('already running') : world.restart(agent);
     case 'inject':
-      if (world.alive[agent]) inject(world, agent);
+      if (!world.alive[agent]) return markNoEffect('down, and took no input');
+      inject(world, agent);
       return mark(`Injected at agent ${agent}.`, agent);
     case 'act':
       return applyAction(world, command);
