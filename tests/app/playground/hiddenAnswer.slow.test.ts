@@ -3,7 +3,6 @@ import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
 import { concealAnswer } from '../../../src/app/playground/host.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
-import { currentSettings } from '../../../src/app/playground/store/state.ts';
 import { embedHost } from '../../../src/app/share/embedHost.ts';
 import { MAX_QR_LENGTH, stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -57,14 +56,6 @@ it('opens at time 0, although the example starts where its result shows', async 
   await controller.restart({ agents: 10 }, { play: true });
   expect(controller.clock.time).toBe(0);
   expect(controller.clock.status.getState().playing).toBe(false);
-});
-
-it('starts with a value that the author set during the run', async () => {
-  const { document } = loadLink(exampleLink('raft'));
-  const commands = [{ do: 'set', time: 1, path: 'network.loss', value: 0.2 }] as const;
-  const controller = await open(hiddenLink({ ...document, commands }));
-  expect(controller.clock.time).toBe(0);
-  expect(currentSettings(controller.state).network).toMatchObject({ loss: 0.2 });
 });
 
 it('stays hidden through Restore, and stays shown through Undo', async () => {

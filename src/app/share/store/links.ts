@@ -4,7 +4,6 @@ import { omitDefaultDisplay, shippedLinkOf } from '../../../document/links/examp
 import { MAX_LINK_LENGTH, splitFragment } from '../../../document/links/fragment.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { isTextReference } from '../../../document/links/longTexts.ts';
-import { withStartingValues } from '../../../document/settle.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
 
@@ -17,11 +16,9 @@ export function stageLink({ playground, question = '' }: Stage): string {
   return shippedLinkOf(playground) ?? encodeLink(omitDefaultDisplay(playground));
 }
 
-/** A hidden answer waits at time 0, so the values that the author set during the run must hold from there. */
 export function withHiddenAnswer(document: PlaygroundDocument, isHidden: boolean): PlaygroundDocument {
   if (isHidden === (document.view.hidesAnswer === true)) return document;
-  const shared = isHidden && document.view.time === undefined ? withStartingValues(document) : document;
-  return { ...shared, view: { ...shared.view, hidesAnswer: isHidden || undefined } };
+  return { ...document, view: { ...document.view, hidesAnswer: isHidden || undefined } };
 }
 
 /** True if a link only refers to data that is stored in this browser. */
