@@ -18,6 +18,9 @@ export interface Marker {
   label: string;
 }
 
+/** Why a command did nothing in the run on screen, if so. */
+export type FailureOf = (command: Command) => string | undefined;
+
 type AgentName = (agent: number) => string;
 
 /** "times out", "gets skill 0.2". */
@@ -94,11 +97,13 @@ export function markersOf(
   gap: number,
   name?: AgentName,
   display?: DisplaySettings,
+  failureOf?: FailureOf,
 ): Marker[] {
   const marked = commands.filter((command, i) => !followsSwitch(display, command, commands[i - 1]));
   return mergeDrags(marked, gap).map((command) => ({
     time: command.time,
     label:
+      failureOf?.(command) ??
       describeSwitching(display, command) ??
       withSliderLabel(describeCommand(catalog, scenario, command, name), command, display),
   }));
@@ -137,7 +142,7 @@ export function eventMarkers(notes: readonly Note[], kinds: readonly string[]): 
 /** What the modules reported, without warnings and without the echoes of commands, which have their own markers. */
 export function timelineNotes(notes: readonly Note[], commands: readonly Command[]): Note[] {
   const commandTimes = new Set(commands.map(({ time }) => time));
-  // A note that a command had "no effect" stays, since the command's marker does not say so.
+  // A note that a command had "no effect" stays, since the command's marker may be too narrow to say so.
   return notes.filter(
     ({ kind, tone, time }) =>
       kind === 'no effect' || (kind !== 'caution' && tone !== 'command' && !commandTimes.has(time)),

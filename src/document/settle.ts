@@ -2,8 +2,9 @@
 import { originalOf } from './links/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec, ScalingSettings } from '../content/schema/document.ts';
 import type { Command } from '../engine/contract/command.ts';
+import type { Scenario } from '../engine/contract/scenario.ts';
 import { locateDesigns, runsOf } from './designs.ts';
-import { commandsWithout, runDifferences } from './differences.ts';
+import { commandsWithout, runDifferences, scenarioDifferences } from './differences.ts';
 import { type Catalog, isSameValue, withLiveValues } from './parameters.ts';
 import { showsCurve } from './presentation.ts';
 import { switchCommands } from './switches.ts';
@@ -15,16 +16,21 @@ export function ownCommands(document: PlaygroundDocument, { commands }: RunSpec 
 }
 
 /** The commands of the user's that set no parameter, such as a crash. Other seeds and sizes cannot repeat them. */
-const actionsOf = (document: PlaygroundDocument, run: RunSpec): Command[] =>
+export const actionsOf = (document: PlaygroundDocument, run: RunSpec): Command[] =>
   commandsWithout(ownCommands(document, run), switchCommands(document.display, run.commands)).filter(
     (one) => one.do !== 'set',
   );
 
-/** The user's latest action in any run, up to the second `until`. */
-export const findAction = (document: PlaygroundDocument, until = Infinity): Command | undefined =>
+/** The user's latest action in any run, up to the second `until`. It leaves out those that have `failed` to do anything. */
+export const findAction = (
+  document: PlaygroundDocument,
+  until = Infinity,
+  failed: readonly Command[] = [],
+): Command | undefined =>
   runsOf(document)
     .flatMap((run) => actionsOf(document, run))
     .filter(({ time }) => time <= until)
+    .filter((action) => !failed.some((one) => one.time === action.time && one.do === action.do))
     .sort((a, b) => a.time - b.time)
     .at(-1);
 
@@ -73,8 +79,7 @@ const EXPERIMENT: readonly (keyof ScalingSettings)[] = [
 ];
 
 /** Whether the user has given an example's curve another measure, axis, range or number of seeds. */
-export function hasOtherExperiment(document: PlaygroundDocument): boolean {
-  const original = originalOf(document);
+export function hasOtherExperiment(document: PlaygroundDocument, original = originalOf(document)): boolean {
   const chosen = document.view.scaling ?? {};
   return original !== undefined && EXPERIMENT.some((key) => chosen[key] !== original.view.scaling?.[key]);
 }
@@ -127,12 +132,11 @@ export function settle(document: PlaygroundDocument, until = Infinity): Playgrou
 export const subjectOfHeadline = (document: PlaygroundDocument, until?: number): PlaygroundDocument =>
   isAltered(document) ? withoutViewChoices(document) : settle(withoutViewChoices(document), until);
 
-/** Everything that a headline can be about: the runs with their actions, the experiment and the selected design. */
+/** What a headline can be about besides its runs: the experiment and the selected design. */
 function listSubjects(document: PlaygroundDocument): unknown[] {
   const { scaling, duration, measured, studies, selected } = document.view;
   return [
     document.pinned.length,
-    ...runsOf(document).flatMap(({ scenario, commands }) => [scenario, commands]),
     ...EXPERIMENT.map((key) => scaling?.[key]),
     duration,
     measured,
@@ -141,14 +145,60 @@ function listSubjects(document: PlaygroundDocument): unknown[] {
   ];
 }
 
+/** Whether two documents have the same experiment and selected design, and runs that `isSameRun` pairs. */
+function hasSameSubjects(
+  a: PlaygroundDocument,
+  b: PlaygroundDocument,
+  isSameRun: (a: RunSpec, b: RunSpec) => boolean,
+): boolean {
+  const [subjects, runs] = [listSubjects(b), runsOf(b)];
+  return (
+    listSubjects(a).every((subject, index) => isSameValue(subject, subjects[index])) &&
+    runsOf(a).every((run, index) => isSameRun(run, runs[index]))
+  );
+}
+
 /**
  * Whether `after` still has the headline that the user typed for `before`, although its settings differ. An edit passes
  * on the very same object, whereas a link with equal words brings its own.
  */
 export function outdatesHeadline(before: PlaygroundDocument, after: PlaygroundDocument): boolean {
   if (!after.view.headline || after.view.headline !== before.view.headline) return false;
-  const subjects = listSubjects(after);
-  return listSubjects(before).some((subject, index) => !isSameValue(subject, subjects[index]));
+  return !hasSameSubjects(
+    before,
+    after,
+    (a, b) => isSameValue(a.scenario, b.scenario) && isSameValue(a.commands, b.commands),
+  );
+}
+
+/**
+ * Whether a document has come back to the settings and actions of an `earlier` one, as when a slider is moved back. A
+ * slider's new run has the earlier live values from its start, so only the values with which the runs end are compared.
+ */
+export function hasReturnedTo(
+  catalog: Catalog,
+  earlier: PlaygroundDocument,
+  document: PlaygroundDocument,
+): boolean {
+  const settingsOf = ({ scenario, commands }: RunSpec): Scenario => withLiveValues(scenario, commands);
+  // A switch that was on for a while is part of what happened, although its last value does not show that.
+  function listEvents({ commands }: RunSpec): Command[] {
+    const switched = switchCommands(earlier.display, commands);
+    const isTakenBack = (one: Command, index: number): boolean =>
+      one.do === 'set' && switched.slice(index + 1).some(({ path }) => path === one.path);
+    return [
+      ...commandsWithout(commands, switched).filter((one) => one.do !== 'set'),
+      ...switched.filter(isTakenBack),
+    ];
+  }
+  return hasSameSubjects(earlier, document, (a, b) => {
+    const [before, after] = [a, b].map(listEvents);
+    return (
+      scenarioDifferences(catalog, settingsOf(a), settingsOf(b)).length === 0 &&
+      commandsWithout(before, after).length === 0 &&
+      commandsWithout(after, before).length === 0
+    );
+  });
 }
 
 /** Whether a settled document has the runs of its example, also if a setting was changed and changed back. */

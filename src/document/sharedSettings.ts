@@ -3,7 +3,8 @@
  * without a role, the same key and label.
  */
 import type { PartDescription } from '../engine/contract/description.ts';
-import type { Param, Value } from '../engine/contract/params.ts';
+import type { Value } from '../engine/contract/params.ts';
+import { type FindModule, profileOf } from '../engine/contract/profile.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
 import { checkValue } from '../engine/contract/values.ts';
 import {
@@ -80,9 +81,16 @@ function scaleEnd({ param, value }: Pick<Parameter, 'param' | 'value'>, after: V
  * The value that the first of the `sources` with the same parameter was given. A default is not carried over, since it
  * suits only its own module.
  */
-function findGivenValue(sources: readonly ScenarioModule[], key: string, param: Param): Value | undefined {
-  const source = sources.find(({ description: { params } }) => {
-    return Object.hasOwn(params, key) && !params[key].role && params[key].label === param.label;
+function findGivenValue(
+  sources: readonly ScenarioModule[],
+  part: PartDescription,
+  key: string,
+): Value | undefined {
+  const source = sources.find(({ family, description: { id, params } }) => {
+    if (!Object.hasOwn(params, key) || params[key].role) return false;
+    // A degree or a probability means something else in each topology, whereas networks only word their latency differently.
+    if (family === 'topology') return id === part.id;
+    return family === 'network' || params[key].label === part.params[key].label;
   });
   return source?.choice[key];
 }
@@ -98,14 +106,14 @@ export interface SettingSources {
   roles: readonly ScenarioModule[];
 }
 
-/** A scenario's entry for a module, with the values that it shares with the `sources`. */
+/** A scenario's entry for a module, with the values that it shares with the `sources`. Menus and Compare both use it. */
 export function shareSettings(part: PartDescription, sources: SettingSources): Choice {
   const choice: Choice = { id: part.id };
   const shared = new Set<string>();
   for (const [key, param] of Object.entries(part.params)) {
     const value = param.role
       ? findRoleValue(sources.roles, param.role)
-      : findGivenValue(sources.given, key, param);
+      : findGivenValue(sources.given, part, key);
     if (value === undefined || checkValue(param, value, key) !== null) continue;
     shared.add(key);
     if (!param.role || value !== param.default) choice[key] = value;
@@ -119,4 +127,12 @@ export function shareSettings(part: PartDescription, sources: SettingSources): C
       choice[param.atMost] = scaleEnd({ param: end, value: end.default }, choice[key], param.default);
   }
   return choice;
+}
+
+/** Whether the learners tell each other what they learn, in their module's own way or by its setting Sharing. */
+export function learnersShare(find: FindModule, scenario: Scenario): boolean {
+  const { learner } = scenario;
+  if (!learner) return false;
+  const shares = learner.shares ?? find('learner', learner.id)?.params.shares?.default ?? 'nothing';
+  return shares !== 'nothing' || profileOf(find, scenario, 'learner').sendsMessages === true;
 }

@@ -4,6 +4,7 @@
  */
 import { bisectRight } from 'd3';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
+import type { Command } from '../../engine/contract/command.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import { defaultWindow } from './trailingWindow.ts';
@@ -29,6 +30,8 @@ export interface RunInput {
   error?: string;
   /** Why the run on screen has stalled, as its module says. It may yet recover. */
   stall?: string;
+  /** The commands that did nothing in the run on screen. */
+  failed?: readonly Command[];
 }
 
 export interface SnapshotInput {
@@ -46,7 +49,7 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   /** Simulated seconds: the playhead, or the latest sample before it that all runs have. */
   time: number;
   horizon: number;
-  runs: readonly (Pick<RunInput, 'error' | 'stall'> & { isRecomputing: boolean })[];
+  runs: readonly (Pick<RunInput, 'error' | 'stall' | 'failed'> & { isRecomputing: boolean })[];
   /** `run` is 0 for the current run. `chart` is a full metric id, or its rate. */
   read(run: number, chart: string): Figure;
   /** The same figure as it was at an earlier time. */
@@ -110,10 +113,11 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     (input.runs.at(run)?.seeds ?? []).map((seed) =>
       time === playhead ? seed : { ...seed, current: undefined },
     );
-  const runs = input.runs.map(({ seeds, error, stall }) => ({
+  const runs = input.runs.map(({ seeds, error, stall, failed }) => ({
     isRecomputing: seeds.length === 0 && !error,
     error,
     stall,
+    failed,
   }));
   const window = document.view.window ?? defaultWindow(horizon);
   const optionsOf = (run: number) => ({

@@ -22,7 +22,7 @@ describe('the range of sizes in a link of release 0.7', () => {
     expect(stored.view.scaling).toMatchObject({ from: 8, to: 1000, steps: 7 });
     const { document } = loadLink(cards.gossip.link);
     expect(originalOf(document)?.example).toBe('gossip');
-    expect([stored, document].map(hasOtherExperiment)).toEqual([true, false]);
+    expect([stored, document].map((document) => hasOtherExperiment(document))).toEqual([true, false]);
   });
 
   it('stays if the user chose it', () => {

@@ -18,7 +18,8 @@ import {
   headingOf,
   metricOfChart,
 } from '../../../src/document/presentation.ts';
-import { describeAdjustments, reviseDocument } from '../../../src/document/revise.ts';
+import { describeAdjustments } from '../../../src/document/adjustments.ts';
+import { reviseDocument } from '../../../src/document/revise.ts';
 import type { Family } from '../../../src/document/family.ts';
 import { unavailableReason } from '../../../src/document/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
@@ -125,7 +126,7 @@ describe('choosing a module', () => {
 
   it('says which other settings it changed', () => {
     const { scenario } = choose(blankDocument, 'protocol', 'raft');
-    expect(describeAdjustments(catalog, blankDocument.scenario, scenario, 'protocol')).toMatch(
+    expect(describeAdjustments(catalog, blankDocument.scenario, scenario, 'protocol').join()).toMatch(
       /Environment: .*15 ms/,
     );
   });

@@ -3,13 +3,18 @@ import { useCommand } from '../../common/commands.ts';
 import { showError } from '../../common/store/errors.ts';
 import { Tooltip } from '../../common/Tooltip.tsx';
 import { useController, usePlayground } from '../context.ts';
-import { listModifications, restoreExample } from './store/restore.ts';
+import { findRestored, listModifications, restoreExample } from './store/restore.ts';
 
-/** Says that the example was changed, and restores it. The button then takes that back, and so keeps the focus. */
+/** Says that the example or a link's run was changed, and restores it. The button then takes that back, and so keeps the focus. */
 export function Modified(): ReactNode {
   const controller = useController();
   const session = usePlayground('session');
-  const changes = listModifications(usePlayground('catalog'), usePlayground('document'));
+  const catalog = usePlayground('catalog');
+  const document = usePlayground('document');
+  const work = usePlayground('work');
+  const original = findRestored({ catalog, document, work });
+  const changes = listModifications(catalog, document, original);
+  const label = original === work.received ? 'Restore the shared run' : 'Restore the example';
   const [restored, setRestored] = useState<WeakRef<object> | null>(null);
   const [isRestoring, setRestoring] = useState(false);
   const isModified = changes.length > 0;
@@ -19,9 +24,7 @@ export function Modified(): ReactNode {
     setRestored(controller.state.session && new WeakRef(controller.state.session));
     setRestoring(false);
   }
-  useCommand(
-    isModified ? { label: 'Restore the example', keywords: 'defaults', run: () => void restore() } : null,
-  );
+  useCommand(isModified ? { label, keywords: 'defaults', run: () => void restore() } : null);
   if (!isModified && !isRestoring && restored?.deref() !== session) return null;
   return (
     <span className="playground-modified">
@@ -35,7 +38,7 @@ export function Modified(): ReactNode {
       <button
         type="button"
         className="link"
-        aria-label={isModified ? 'Restore the example' : undefined}
+        aria-label={isModified ? label : undefined}
         onClick={isModified ? restore : () => controller.moveInHistory('undo')}
       >
         {isModified ? 'Restore' : 'Undo'}

@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
 import { useStore } from 'zustand';
-import { useController, useOptionalSession, usePlayground } from '../context.ts';
+import { useController, useFailures, useOptionalSession, usePlayground } from '../context.ts';
 import { findAction } from '../../../document/settle.ts';
 import { followsSwitch } from '../../../document/switches.ts';
 import { CauseNote } from './CauseNote.tsx';
@@ -35,6 +35,7 @@ export function Tally(): ReactNode {
     ({ caughtUp, time, pace, speed }) => caughtUp !== null && (1 - caughtUp) * time > MAX_LAG * pace * speed,
   );
   const isEmpty = useSyncExternalStore(subscribe, () => read(tally?.of) === 0);
+  const failureOf = useFailures();
   if (!tally) return null;
   if (isEmpty && !isBehind)
     return (
@@ -48,7 +49,9 @@ export function Tally(): ReactNode {
   const help = tally.text
     ? describe(tally.of)?.help
     : `${describe(tally.count)?.label}: ${isBehind ? '–' : figure}`;
-  const action = applied.length > 0 ? findAction(document, applied[applied.length - 1].time) : undefined;
+  const failed = failureOf && applied.filter(failureOf);
+  const action =
+    applied.length > 0 ? findAction(document, applied[applied.length - 1].time, failed) : undefined;
   const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;
   const before = action && describeBefore(action, scoreAt, '%');
   return (

@@ -86,13 +86,17 @@ export function describeBefore(
   return `${formatFigure(value, unit)}${trend} before ${nameAction(action)}`;
 }
 
+/** The user's latest action that did something in a run. */
+const findActionIn = ({ document, time, runs }: Snapshot, run: number): Command | undefined =>
+  findAction(document, time, runs.at(run)?.failed);
+
 /** "41% since the crash", if the figure is a mean since the start, which hardly shows what an action did. */
 export function describeSinceAction(
   snapshot: Snapshot,
   run: number,
   { id, unit }: MetricInfo,
 ): { text: string; isEarly: boolean } | undefined {
-  const action = findAction(snapshot.document, snapshot.time);
+  const action = findActionIn(snapshot, run);
   const { span } = snapshot.read(run, id);
   if (!action || !span || span.seconds) return undefined;
   const { value, spansChange } = snapshot.readSoFar(run, id, action.time);
@@ -103,10 +107,10 @@ export function describeSinceAction(
 
 /** A card's curve measures whole runs, and so does its figure, until an action calls for a recent value. */
 function readFigure(snapshot: Snapshot, run: number, { id }: MetricInfo): Figure {
-  const { document, time } = snapshot;
+  const { document } = snapshot;
   const recent = snapshot.read(run, id);
   const isOnCurve = document.display?.sliderStops && document.view.scaling?.measure === id;
-  const coversRun = isOnCurve && recent.span?.seconds && !recent.isStale && !findAction(document, time);
+  const coversRun = isOnCurve && recent.span?.seconds && !recent.isStale && !findActionIn(snapshot, run);
   return coversRun ? snapshot.readSoFar(run, id) : recent;
 }
 
@@ -121,7 +125,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   // Such a time, as "Time to full coverage", has no period, and its earlier reading only says when the user acted.
   const isStopwatch =
     metric.id === mainFigureOf(document) && metric.unit === 's' && !metric.cumulative && !figure.span;
-  const action = findAction(document, snapshot.time);
+  const action = findActionIn(snapshot, run);
   const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
   // A mean since the start drifts as it settles, which is no trend of the run.
   const canTrend = !figure.span || Boolean(figure.span.seconds) || scenario.learner !== undefined;

@@ -1,10 +1,12 @@
+import { MapPin } from 'lucide-react';
 import { type ReactNode, useMemo, useState } from 'react';
 import { useStore } from 'zustand';
 import { announceIfQuiet } from '../../common/store/announce.ts';
 import { showError } from '../../common/store/errors.ts';
-import { capitalize, formatNumber } from '../../common/format.ts';
+import { capitalize, formatCount, formatNumber } from '../../common/format.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import { timelineNotes } from '../../../document/markers.ts';
+import { actionsOf } from '../../../document/settle.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { Transport } from '../../views/transport/Transport.tsx';
@@ -57,6 +59,7 @@ export function PlaybackBar({ showsSeed, children }: PlaybackBarProps): ReactNod
   const [chosenKey, choose] = useState<string | null>(null);
   const hasFaults = document.scenario.faults?.some(({ enabled }) => enabled !== false);
   const hasSchedule = document.commands.length > 0 || hasFaults;
+  const actionCount = useMemo(() => actionsOf(document, document).length, [document]);
   const suffix = useRunSuffix();
   const shownNotes = useMemo(() => {
     const kept = timelineNotes(notes ?? [], document.commands);
@@ -106,6 +109,17 @@ export function PlaybackBar({ showsSeed, children }: PlaybackBarProps): ReactNod
       >
         {children}
       </Transport>
+      {actionCount > 0 && (
+        <button
+          type="button"
+          className="button playground-scheduled"
+          aria-label={`${formatCount(actionCount, 'action')} on the timeline`}
+          disabled={!canEdit}
+          onClick={() => choose('')}
+        >
+          <MapPin /> {actionCount}
+        </button>
+      )}
       {chosenKey !== null && <Lazy load={loadDialog} props={{ chosenKey, onClose: () => choose(null) }} />}
     </>
   );

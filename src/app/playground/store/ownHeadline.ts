@@ -1,7 +1,7 @@
 import type { StoreApi } from 'zustand';
-import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import type { PlaygroundDocument, ViewSettings } from '../../../content/schema/document.ts';
 import { withAnswerAsIn } from '../../../document/presentation.ts';
-import { outdatesHeadline } from '../../../document/settle.ts';
+import { hasReturnedTo, outdatesHeadline } from '../../../document/settle.ts';
 import { showError } from '../../common/store/errors.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';
 import type { OpenOptions } from './edit.ts';
@@ -30,20 +30,34 @@ function offerUndo(playground: Playground, { document, opened, chosen, work }: P
   });
 }
 
-const withoutHeadline = (document: PlaygroundDocument): PlaygroundDocument => ({
-  ...document,
-  view: { ...document.view, headline: undefined },
-});
-
-/** Removes a typed headline as soon as the settings change. It watches the state, so that no edit has to remember it. */
+/**
+ * Removes a typed headline as soon as the settings change, and brings it back if they return. It watches the state, so
+ * that no edit has to remember it.
+ */
 export function dropOutdatedHeadlines(playground: Playground): void {
   const { store } = playground;
-  store.subscribe(({ document, draft, work, session }, previous) => {
+  /** The document that last had the headline, until other words or other work take its place. */
+  let typedFor: PlaygroundDocument | undefined;
+  function setHeadline(headline: ViewSettings['headline']): void {
+    const change = (one: PlaygroundDocument): PlaygroundDocument => ({
+      ...one,
+      view: { ...one.view, headline },
+    });
+    store.setState(({ document, draft }) => ({ document: change(document), draft: draft && change(draft) }));
+  }
+  store.subscribe(({ catalog, document, work, session }, previous) => {
     if (document === previous.document && session) return;
     if (outdatesHeadline(previous.document, document)) {
-      store.setState({ document: withoutHeadline(document), draft: draft && withoutHeadline(draft) });
+      setHeadline(undefined);
+      typedFor = work === previous.work ? previous.document : undefined;
       // A reader who has not seen the headline has nothing to miss.
       if (!document.view.hidesAnswer) offerUndo(playground, previous);
-    } else if (document.view.headline || work !== previous.work || !session) dismissNotice(NOTICE_ID);
+    } else if (document.view.headline || work !== previous.work || !session) {
+      typedFor = undefined;
+      dismissNotice(NOTICE_ID);
+    } else if (typedFor && hasReturnedTo(catalog, typedFor, document)) {
+      // The edit that removed the headline may have changed only when the values hold, which is no way back.
+      if (!hasReturnedTo(catalog, typedFor, previous.document)) setHeadline(typedFor.view.headline);
+    }
   });
 }

@@ -1,5 +1,6 @@
 import type { MetricSeries } from '../../../../engine/contract/session.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
+import { listFailedCommands } from '../../../session/failedCommands.ts';
 import { Listeners } from '../../../session/listeners.ts';
 import type { LiveSession } from '../../../session/liveSession.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
@@ -119,7 +120,11 @@ export class SnapshotFeed {
       ...computed.filter((_, run) => !results.at(run)?.error).map(({ length }) => length),
     );
     return sessions.map((live, run): RunInput => {
-      const status = { error: live?.error ?? results.at(run)?.error, stall: live && readStall(live) };
+      const status = {
+        error: live?.error ?? results.at(run)?.error,
+        stall: live && readStall(live),
+        failed: live && listFailedCommands(live.data.recording),
+      };
       if (seedCount > 1 && computed[run].length > 0)
         return { seeds: computed[run].slice(0, seedCount), ...status };
       const liveSeed = live && readSession(live, time);

@@ -3,6 +3,7 @@ import type { Value } from '../../../../engine/contract/params.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { roundNoise } from '../../../../document/quantity.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
+import { withAliases } from '../../store/aliases.ts';
 import { withAgentName } from '../../../session/genericCommands.ts';
 import { describeCommand } from '../../../../document/markers.ts';
 import { listChoices } from './store/choices.ts';
@@ -79,7 +80,7 @@ export function AddActionForm({ takesFocus }: { takesFocus: boolean }): ReactNod
       const time = parseTime(read('time'));
       const duration = parseDuration(read('duration'));
       const action = choice.create(parseAgent(data, read('agent')), value ?? choice.value?.default);
-      const command = { time, ...withAgentName(data.recording, action) };
+      const command = { time, ...withAliases(controller.state, withAgentName(data.recording, action)) };
       const closing = duration > 0 ? closingCommand(command, roundNoise(time + duration)) : undefined;
       const { catalog, document } = controller.state;
       const label = describeCommand(

@@ -3,9 +3,10 @@ import { type ReactNode, useEffect, useRef } from 'react';
 import { showError } from '../../../common/store/errors.ts';
 import { applyEdit, moveItems, removeItems, setDuration } from './store/edits.ts';
 import { isMovable, type ScheduledItem } from './store/items.ts';
+import { describeOtherTargets } from '../../store/aliases.ts';
 import { announce } from '../../../common/store/announce.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
-import { useController } from '../../context.ts';
+import { useController, usePlayground, useRunLabels } from '../../context.ts';
 import { Dialog } from '../../../common/Dialog.tsx';
 import { AddActionForm } from './AddActionForm.tsx';
 import { FOREVER, formatSeconds, parseDuration, parseTime } from './seconds.ts';
@@ -26,6 +27,7 @@ function Row({ item, repeats, isChosen, onRemove }: RowProps): ReactNode {
   const controller = useController();
   const row = useRef<HTMLTableRowElement>(null);
   const { label, time, end, fault } = item;
+  const others = describeOtherTargets(usePlayground('runs'), useRunLabels(), item.commands.at(0));
   // The row gets the focus, not its field, which would open a phone's keyboard over the Delete button.
   useEffect(() => void (isChosen && row.current?.focus()), [isChosen]);
   return (
@@ -33,6 +35,8 @@ function Row({ item, repeats, isChosen, onRemove }: RowProps): ReactNode {
       <th scope="row">
         {label}
         {fault && <span className="muted"> ({repeats ? 'periodic fault' : 'fault'})</span>}
+        {item.hasFailed && <span className="muted"> ({item.pastLabel})</span>}
+        {others && <span className="muted"> ({others})</span>}
       </th>
       <td>
         <DraftInput

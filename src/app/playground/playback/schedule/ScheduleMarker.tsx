@@ -153,7 +153,9 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
         const start = item.time + time - first.time;
         const seconds = Math.min(trackEnd - start, (item.end ?? item.time) - item.time);
         const style = { left: percent(start), width: percent(seconds) };
-        return seconds > 0 && <span key={item.key} className="schedule-period" style={style} />;
+        return (
+          seconds > 0 && !item.hasFailed && <span key={item.key} className="schedule-period" style={style} />
+        );
       })}
       <span
         className="schedule-marker"

@@ -1,6 +1,6 @@
 import { useMemo } from 'react';
 import { readSchedule, type Schedule } from './store/items.ts';
-import { usePlayground, useSession } from '../../context.ts';
+import { useFailures, usePlayground, useSession } from '../../context.ts';
 
 /** Includes the edits in the queue, so that a moved marker does not jump back meanwhile. */
 export function useSchedule(): Schedule {
@@ -15,8 +15,17 @@ export function useSchedule(): Schedule {
   const horizon = usePlayground('horizon');
   const { data } = useSession();
   const { display } = document;
+  const failureOf = useFailures();
   return useMemo(
-    () => readSchedule(catalog, { scenario, commands }, horizon, (agent) => data.agentName(agent), display),
-    [catalog, scenario, commands, horizon, data, display],
+    () =>
+      readSchedule(
+        catalog,
+        { scenario, commands },
+        horizon,
+        (agent) => data.agentName(agent),
+        display,
+        failureOf,
+      ),
+    [catalog, scenario, commands, horizon, data, display, failureOf],
   );
 }

@@ -2,7 +2,7 @@
 import type { RunSpec } from '../../../../../content/schema/document.ts';
 import type { DisplaySettings } from '../../../../../content/schema/display.ts';
 import { type Command, namesMessage } from '../../../../../engine/contract/command.ts';
-import { describeCommand, withSliderLabel } from '../../../../../document/markers.ts';
+import { describeCommand, type FailureOf, withSliderLabel } from '../../../../../document/markers.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../../../../document/parameters.ts';
 import { describeSwitching, followsSwitch, switchPaths } from '../../../../../document/switches.ts';
 import { listFaultPeriods } from './faultTimes.ts';
@@ -20,6 +20,8 @@ export interface ScheduledItem {
   label: string;
   /** The label once it has happened. */
   pastLabel: string;
+  /** The run has reached it, and it did nothing. `pastLabel` then says why. */
+  hasFailed?: boolean;
   /** One command, or those of one drag. Empty for a fault. */
   commands: readonly Command[];
   /** The command that ends the effect, such as the restart after a crash. */
@@ -29,10 +31,10 @@ export interface ScheduledItem {
 
 /** The command that would end the effect of another, or undefined if none does. */
 export function closingCommand(
-  { do: name, agent, target, from, to }: Command,
+  { do: name, agent, target, aliases, from, to }: Command,
   time: number,
 ): Command | undefined {
-  const aim = { agent, ...(target && { target }) };
+  const aim = { agent, ...(target && { target }), ...(aliases && { aliases }) };
   if (name === 'crash') return { time, do: 'restart', ...aim };
   if (name === 'partition') return { time, do: 'heal' };
   if (name !== 'isolate' && name !== 'slow' && name !== 'cut') return undefined;
@@ -122,6 +124,7 @@ export function readSchedule(
   horizon: number,
   name: (agent: number) => string,
   display?: DisplaySettings,
+  failureOf?: FailureOf,
 ): Schedule {
   const sorted = run.commands.toSorted((a, b) => a.time - b.time);
   const items: Omit<ScheduledItem, 'key'>[] = groupCommands(sorted, DRAG_GAP * horizon, display).map(
@@ -131,11 +134,13 @@ export function readSchedule(
       const describe = (tense: 'past' | 'present'): string =>
         switching ??
         withSliderLabel(describeCommand(catalog, run.scenario, command, name, tense), command, display);
+      const failure = failureOf?.(command);
       return {
         ...group,
         time: command.time,
         label: describe('present'),
-        pastLabel: describe('past'),
+        pastLabel: failure ?? describe('past'),
+        ...(failure && { hasFailed: true }),
       };
     },
   );

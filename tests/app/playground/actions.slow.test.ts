@@ -1,0 +1,276 @@
+/** An action belongs to the document, and the run says what came of it. */
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { noticeStore } from '../../../src/app/common/store/notices.ts';
+import { combineModule, showModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { openLink } from '../../../src/app/playground/files/store/editing.ts';
+import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
+import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
+import { readSchedule } from '../../../src/app/playground/playback/schedule/store/items.ts';
+import { describeOtherTargets, withAliases } from '../../../src/app/playground/store/aliases.ts';
+import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
+import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
+import { listFailedCommands, readFailures } from '../../../src/app/session/failedCommands.ts';
+import { partitionFrom, withAgentName } from '../../../src/app/session/genericCommands.ts';
+import { stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import { durationOf } from '../../../src/document/duration.ts';
+import { runLabels } from '../../../src/document/lineup.ts';
+import { exampleLink } from '../../../src/document/links/exampleLink.ts';
+import { markersOf } from '../../../src/document/markers.ts';
+import { findAction } from '../../../src/document/settle.ts';
+import type { Command } from '../../../src/engine/contract/command.ts';
+import { stubWorkers } from './inThreadWorkers.ts';
+import { findExample } from './tweaks.ts';
+
+// The store of the user's work listens to the window as soon as it is imported.
+vi.hoisted(() => vi.stubGlobal('window', new EventTarget()));
+stubWorkers();
+
+async function open(link: string): Promise<PlaygroundController> {
+  const controller = new PlaygroundController();
+  onTestFinished(() => controller.close());
+  await openLink(controller, link);
+  return controller;
+}
+
+async function openExample(id: string, time = 0): Promise<PlaygroundController> {
+  const controller = await open(exampleLink(id));
+  await controller.clock.seek(time);
+  return controller;
+}
+
+const reopen = ({ state }: PlaygroundController, isHidden = false): Promise<PlaygroundController> =>
+  open(stageLink({ playground: withHiddenAnswer(state.document, isHidden) }));
+const dataOf = ({ state }: PlaygroundController, run = 0) =>
+  (state.runs[run]?.session ?? expect.unreachable()).data;
+const schedule = (controller: PlaygroundController, ...commands: Command[]): Promise<void> =>
+  applyEdit(controller, addCommands(commands));
+const findNotice = () => noticeStore.getState().notices.find(({ id }) => id === 'failed-action');
+
+function listPins(controller: PlaygroundController): string[] {
+  const { catalog, document, horizon } = controller.state;
+  const data = dataOf(controller);
+  const name = (agent: number): string => data.agentName(agent);
+  const { items } = readSchedule(
+    catalog,
+    document,
+    horizon,
+    name,
+    document.display,
+    readFailures(data.recording),
+  );
+  return items.filter(({ time }) => time <= horizon).map(({ pastLabel }) => pastLabel);
+}
+
+describe('an action past the end', () => {
+  it('stays on the timeline after a change of size or seed, and in the link', async () => {
+    const controller = await openExample('raft');
+    await schedule(controller, { do: 'crash', agent: 0, time: 4 }, { ...partitionFrom(5, 0), time: 5 });
+    const expected = { horizon: 6, pins: ['Agent 0 crashed', 'Network partitioned'] };
+    const read = (one: PlaygroundController) => ({ horizon: one.state.horizon, pins: listPins(one) });
+    expect(read(controller)).toEqual(expected);
+    expect(read(await reopen(controller))).toEqual(expected);
+    for (const path of ['agents', 'seed']) {
+      await controller.setParameter(path, 7);
+      expect(read(controller), path).toEqual(expected);
+    }
+  });
+
+  it('is in no example, so that each lasts as long as it says', () => {
+    expect(examples.map(({ document }) => durationOf(document))).toEqual(
+      examples.map(({ document }) => document.view.duration),
+    );
+  });
+});
+
+describe('an action that does nothing', () => {
+  it('says so on its pin, on the charts and in a notice, and is no action to a header', async () => {
+    const controller = await openExample('raft');
+    await controller.setParameter('network.meanSeconds', 0.04);
+    await tryAction(controller, findExample('raft').action ?? {});
+    await controller.clock.seek(1.5);
+    expect(listPins(controller)).toEqual(['The leader crashed']);
+    expect(findNotice()).toBeUndefined();
+
+    await controller.setParameter('agents', 13);
+    await controller.clock.seek(1.5);
+    const { catalog, document } = controller.state;
+    const { recording } = dataOf(controller);
+    expect([...dataOf(controller).aliveAt(1.5)]).not.toContain(0);
+    expect(listPins(controller)).toEqual(['There was no leader to crash']);
+    expect(markersOf(catalog, document, 0, undefined, undefined, readFailures(recording))).toMatchObject([
+      { label: 'There was no leader to crash' },
+    ]);
+    expect(findNotice()?.text).toContain('There was no leader to crash');
+    expect(findAction(document, 1.5, listFailedCommands(recording))).toBeUndefined();
+
+    await controller.reset();
+    expect(findNotice()).toBeUndefined();
+  });
+
+  it('is told from another at the same instant', async () => {
+    const controller = await openExample('raft');
+    const at = { agent: 1, time: 0.1 };
+    await schedule(
+      controller,
+      { ...at, do: 'restart' },
+      { ...at, do: 'crash' },
+      { ...at, do: 'crash', time: 2 },
+    );
+    await controller.clock.seek(2.5);
+    expect(listPins(controller)).toEqual([
+      'Agent 1 was already running',
+      'Agent 1 crashed',
+      'Agent 1 was already down',
+    ]);
+  });
+});
+
+it.each(['scheduled', 'live'])('hits the same service in each design at another size: %s', async (how) => {
+  const controller = await openExample('services', 1);
+  controller.live.show([0, 1]);
+  await vi.waitUntil(() => controller.state.runs[1]?.session, { timeout: 20_000 });
+  const crash = { do: 'crash', agent: 3 } as const;
+  const named = withAliases(controller.state, withAgentName(dataOf(controller).recording, crash));
+  await (how === 'live' ? controller.send(crash) : schedule(controller, { ...named, time: 5 }));
+  await controller.setParameter('agents', 12);
+  const { catalog, document, runs } = controller.state;
+  const targets = [0, 1]
+    .map((run) => dataOf(controller, run))
+    .map((data) => data.agentName(data.commands[0].agent ?? -1));
+  expect(targets).toEqual(['Instance 3', 'Inventory #2']);
+  expect(describeOtherTargets(runs, runLabels(catalog, document), document.commands[0])).toBe(
+    'Microservices: Inventory #2',
+  );
+  expect((await reopen(controller)).state.document.pinned[0].commands).toEqual(document.pinned[0].commands);
+});
+
+describe('a drawing', () => {
+  const walls = { do: 'place', cells: [4, 13], value: 'wall' } as const;
+  const drawing = `${'#.'.repeat(24)}#`;
+
+  it.each([showModule, combineModule])('is there from the start for another learner: %o', async (choose) => {
+    const controller = await openExample('q-learning', 20);
+    await controller.send(walls);
+    await choose(controller, 'learner', 'sarsa');
+    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
+    expect(controller.state.report).toBeNull();
+    await controller.reset();
+    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
+  });
+
+  it('keeps its time in a link, and outlasts a Reset from before that time in every design', async () => {
+    const author = await openExample('shared-q-learning', 5);
+    await author.send(walls);
+    const reader = await reopen(author);
+    expect(reader.state.document.commands).toEqual([{ ...walls, time: 5 }]);
+    await reader.clock.seek(0);
+    await reader.reset();
+    const run = { commands: [{ ...walls, time: 0 }] };
+    expect(reader.state.document).toMatchObject({ ...run, pinned: [run] });
+  });
+
+  it('of a picture outlasts a Reset from before its time', async () => {
+    const controller = await openExample('hidden-picture', 1);
+    await controller.apply({ set: { 'environment.drawing': drawing } });
+    await controller.clock.seek(0);
+    await controller.reset();
+    expect(controller.state.document).toMatchObject({ scenario: { environment: { drawing } }, commands: [] });
+  });
+
+  it.each([showModule, combineModule])('of a picture can go on with another learner: %o', async (choose) => {
+    const controller = await openExample('hidden-picture', 1);
+    await controller.apply({ set: { 'environment.drawing': drawing } });
+    await choose(controller, 'learner', 'gossip-learning');
+    for (const one of [controller, await reopen(controller)]) {
+      expect(one.state.document).toMatchObject({
+        scenario: { learner: { id: 'gossip-learning' }, environment: { drawing } },
+        display: { drawing: 'environment.drawing' },
+      });
+      await one.clock.seek(0.1);
+      expect(dataOf(one).glyphs.some(({ target }) => target)).toBe(true);
+    }
+  });
+});
+
+it('shares the same run with a hidden answer, paused at its start', async () => {
+  const controller = await openExample('hidden-picture');
+  const liars = { do: 'set', path: 'faults.1.enabled' } as const;
+  await schedule(controller, { ...liars, value: true, time: 21 }, { ...liars, value: false, time: 42 });
+  const { scenario, commands } = controller.state.document;
+  const { state, clock } = await reopen(controller, true);
+  expect(state.document).toMatchObject({ scenario, commands, view: { hidesAnswer: true } });
+  expect(clock.status.getState()).toMatchObject({ time: 0, playing: false });
+});
+
+it.each([4, 2])('keeps a partition of %i among nine agents through a smaller group', async (count) => {
+  const controller = await openExample('raft', 1);
+  await controller.restart({ agents: 9 }, { time: 1 });
+  await controller.send({
+    do: 'partition',
+    groups: Array.from({ length: 9 }, (_, agent) => Number(agent < count)),
+  });
+  const { commands } = controller.state.document;
+  await controller.setParameter('agents', 3);
+  const reader = await reopen(controller);
+  await reader.setParameter('agents', 9);
+  expect(reader.state.document.commands).toEqual(commands);
+});
+
+describe('the reader of a link', () => {
+  async function openSent(): Promise<PlaygroundController> {
+    const author = await openExample('raft');
+    await author.restart({ agents: 7 });
+    author.setView({ headline: { text: 'Seven are enough.' } });
+    return reopen(author);
+  }
+  const typedIn = ({ state }: PlaygroundController) => state.document.view.headline?.text;
+
+  it.each([
+    ['agents', 9, 7],
+    ['protocol.electionTimeoutMax', 0.5, 0.3],
+  ])('gets the author’s headline again when %s moves back', async (path, other, sent) => {
+    const reader = await openSent();
+    await reader.setParameter(path, other);
+    expect(typedIn(reader)).toBeUndefined();
+    await reader.setParameter(path, sent);
+    expect(typedIn(reader)).toBe('Seven are enough.');
+  });
+
+  it('does not get it for a run with another action', async () => {
+    const reader = await openSent();
+    await reader.setParameter('agents', 9);
+    await reader.send({ do: 'crash', agent: 1 });
+    await reader.setParameter('agents', 7);
+    expect(typedIn(reader)).toBeUndefined();
+  });
+
+  it('restores the sender’s run, and from there the example', async () => {
+    const reader = await openSent();
+    await reader.setParameter('agents', 9);
+    await restoreExample(reader);
+    expect([reader.state.document.scenario.agents, typedIn(reader)]).toEqual([7, 'Seven are enough.']);
+    await restoreExample(reader);
+    expect([reader.state.document.scenario.agents, typedIn(reader)]).toEqual([5, undefined]);
+  });
+});
+
+describe('learners that share', () => {
+  it('get a notice if the new module cannot share', async () => {
+    const controller = await openExample('shared-learning');
+    await combineModule(controller, 'learner', 'reinforce');
+    expect(controller.state.report?.lines).toContain(
+      'This learner cannot share, so each agent now learns alone.',
+    );
+  });
+});
+
+it('names a design that another module leaves with nothing to compare', async () => {
+  const controller = await openExample('plumtree');
+  const { catalog, document } = controller.state;
+  await combineModule(controller, 'protocol', 'flooding');
+  expect(controller.state.document.pinned).toEqual([]);
+  expect(controller.state.report?.lines.join()).toContain(
+    `“${runLabels(catalog, document)[1]}” can no longer`,
+  );
+});
