@@ -1,6 +1,10 @@
 /** Starts a page in a virtual browser, and checks what must hold once input stops. */
 import { afterAll, beforeAll, expect, vi } from 'vitest';
+import { stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
+import { durationOf } from '../../../src/document/duration.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import { Random } from '../../tools/fuzz/random.ts';
+import { expectTruePins, listDigests } from './actual.ts';
 import { loadPage } from './loadPage.ts';
 import { type Machine, quickMachine } from './machine.ts';
 import type { actions, Visit } from './page/actions.ts';
@@ -84,13 +88,27 @@ export async function expectResultsOfFreshPage(visit: Visit): Promise<void> {
   controller.store.setState({ isHolding: false });
   controller.clock.pause();
   await expectFinalResults(visit);
-  const { document, horizon } = controller.state;
+  const { document } = controller.state;
+  expectTruePins(controller.state, explain(visit, 'every pin agrees with the recording'));
+  const isHidden = visit.random.chance(0.5);
+  const linked = loadLink(
+    stageLink({ playground: withHiddenAnswer(structuredClone(document), isHidden) }),
+  ).document;
   const fresh = startVisit(quickMachine, visit.random);
-  fresh.page.log.unshift(...visit.page.log, 'open the document afresh');
-  fresh.page.open(structuredClone(document), { play: false, time: controller.clock.time });
+  fresh.page.log.unshift(
+    ...visit.page.log,
+    `open the link afresh${isHidden ? ', with a hidden answer' : ''}`,
+  );
+  fresh.page.open(linked, { play: false, time: 0, isUsersWork: true });
   await expectOpening(fresh);
-  // A single run is computed to the end of the timeline, which playback may have extended.
-  fresh.page.controller.store.setState({ horizon });
+  const reader = fresh.page.controller;
+  const { horizon } = reader.state;
+  const claim = explain(fresh, 'the link has the same runs, and lasts as long');
+  expect(durationOf(reader.state.document), claim).toBe(durationOf(document));
+  expect(listDigests(reader.state.document, horizon), claim).toEqual(listDigests(document, horizon));
+  expectTruePins(reader.state, explain(fresh, 'the link shows every pin'));
+  reader.setView({ hidesAnswer: document.view.hidesAnswer });
+  void reader.clock.seek(controller.clock.time);
   await expectFinalResults(fresh);
   expect(results, explain(visit, 'a fresh page has the same results')).toEqual(fresh.page.results);
 }

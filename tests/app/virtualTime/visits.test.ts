@@ -29,7 +29,7 @@ const EXAMPLES = [
   'swim',
   'doctors',
 ];
-const ACTIONS_PER_VISIT = 8;
+const ACTIONS_PER_VISIT = 12;
 /** Every so many seeds, a visit takes the tour. */
 const TOUR_INTERVAL = 9;
 
@@ -37,6 +37,11 @@ const TOUR_INTERVAL = 9;
 const COMPARE_INTERVAL = 6;
 /** Examples whose curves the visit makes small, since no points of ticked rows are shipped. */
 const COMPARED_EXAMPLES = ['quorums', 'paxos-duel', 'two-phase-commit'];
+
+/** Every so many seeds, a visit also swaps modules, schedules actions, draws and hides the answer. */
+const EDIT_INTERVAL = 3;
+/** Of the visits that edit without comparing, half are to the maze, which can be drawn on. */
+const EDITED_EXAMPLES = [...COMPARED_EXAMPLES, 'q-learning', 'q-learning', 'q-learning'];
 
 const commonActions: ActionName[] = [
   'drag',
@@ -65,7 +70,9 @@ const exampleActions: ActionName[] = [
   'toggleSideBySide',
   'visitScalingTab',
 ];
-const compareActions: ActionName[] = [...exampleActions, 'tickRow', 'tickRow', 'untickFirstDesign'];
+const edits: ActionName[] = ['swapModule', 'schedulePastEnd', 'draw', 'reset', 'toggleAnswer'];
+const editActions: ActionName[] = [...exampleActions, ...edits, ...edits, ...edits];
+const compareActions: ActionName[] = [...editActions, 'tickRow', 'tickRow', 'untickFirstDesign'];
 const tourActions: ActionName[] = [
   ...commonActions,
   'try',
@@ -100,8 +107,10 @@ it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i'
 
   const isTour = seed % TOUR_INTERVAL === 0;
   const compares = !isTour && seed % COMPARE_INTERVAL === 2;
+  const isEditing = seed % EDIT_INTERVAL === 2;
   if (isTour) page.openTourStep(random.below(page.tourSteps.length));
-  else page.openExample(compares ? random.pick(COMPARED_EXAMPLES) : EXAMPLES[seed % EXAMPLES.length]);
+  else if (isEditing) page.openExample(random.pick(compares ? COMPARED_EXAMPLES : EDITED_EXAMPLES));
+  else page.openExample(EXAMPLES[seed % EXAMPLES.length]);
   await expectOpening(visit);
   if (compares)
     for (const name of ['tickRow', 'untickFirstDesign'] as const) {
@@ -109,7 +118,8 @@ it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i'
       await expectPlayback(visit);
       await expectWhyOfOwnDesigns(visit);
     }
-  const offered = isTour ? tourActions : compares ? compareActions : exampleActions;
+  const inExample = isEditing ? editActions : exampleActions;
+  const offered = isTour ? tourActions : compares ? compareActions : inExample;
   for (let count = 0; count < ACTIONS_PER_VISIT; count++) {
     // A later action could end a stall, so some are checked at once. Others follow before the page has caught up.
     if (random.chance(0.4)) await expectPlayback(visit);
