@@ -111,12 +111,12 @@ function listFallbackMeasures(
   return (primary.length > 0 ? primary : metrics).slice(0, MAX_FALLBACK_MEASURES).map(measureOfMetric);
 }
 
-/** The sizes up to the page's limit that the topology leaves as they are. Undefined if it rounds none, or has only one. */
-function listPossibleSizes(scenario: Scenario): number[] | undefined {
+/** What the topology makes of each size up to the page's limit. Undefined if it rounds none, or has only one size. */
+function listRoundedSizes(scenario: Scenario): number[] | undefined {
   const { size } = resolveModule('topology', scenario.topology) as Topology;
   if (!size || scenario.topology.id === 'given') return undefined;
-  const sizes = range(1, MAX_STUDY_AGENTS + 1).filter((n) => size(n, scenario.topology) === n);
-  return sizes.length > 1 && sizes.length < MAX_STUDY_AGENTS ? sizes : undefined;
+  const sizes = range(MAX_STUDY_AGENTS + 1).map((n) => n && size(n, scenario.topology));
+  return sizes.some((ran, n) => ran !== n) ? sizes : undefined;
 }
 
 /** Combines what the modules of a validated scenario declare about scaling. */
@@ -157,7 +157,7 @@ export function planScaling(scenario: Scenario): ScalingPlan {
     metrics,
     sizes: firstDeclared('sizes') ?? DEFAULT_SIZES,
     agents: graphSizeOf(scenario).n,
-    possibleSizes: listPossibleSizes(scenario),
+    roundedSizes: listRoundedSizes(scenario),
     sizeForm: firstDeclared('sizeForm'),
     sizeless: firstDeclared('sizeless'),
     work: describeWork(scenario, firstDeclared('work')),
