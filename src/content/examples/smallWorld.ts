@@ -28,7 +28,9 @@ function wordShortcuts(finding: CardFinding): Wording {
 
 function explainShortcuts({ designs: [rewired, ring] }: Finding): Evidence | undefined {
   if (!rewired.beats(ring)) return undefined;
-  const [fast, slow] = [rewired, ring].map(({ now }) => formatQuantity(now.metric(DOUBLING), 's'));
+  const [fast, slow] = [rewired, ring].map(({ now }) =>
+    formatQuantity(now.metric(DOUBLING), 's', 3, ring.now.metric(DOUBLING)),
+  );
   return {
     phrase: say`On the ${named(ring, 'plain ring')}, the rumour crawls along two fronts, and the number who know takes ${slow} to double on average. In the ${named(rewired, 'small world')}, each shortcut opens two more fronts, and it takes ${fast}.`,
     metric: DOUBLING,

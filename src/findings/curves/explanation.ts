@@ -16,7 +16,7 @@ import type { ScalingCurve } from '../../analysis/studies/scaling/curve.ts';
 import type { CurveShape } from '../../analysis/studies/scaling/curveShape.ts';
 import type { Shape } from '../../content/examples/finding.ts';
 import type { Subject } from '../../analysis/studies/scaling/findings.ts';
-import { formatQuantity } from '../../engine/contract/format.ts';
+import { formatAmong } from '../../document/format.ts';
 
 /** Why a curve has its shape, and what the second chart shows. */
 export interface Explanation {
@@ -59,7 +59,7 @@ export function explain(runs: ExplainedRuns, { format, better }: Subject, wanted
   const found = chosen ? undefined : findMechanism(runs, path, alike);
   if (found) {
     const { mechanism } = found;
-    const cause = describeMechanism(found, (value) => formatQuantity(value, mechanism.unit));
+    const cause = describeMechanism(found, (value, among) => formatAmong(value, mechanism.unit, among));
     const whole = declared.find(({ parts }) => parts.some(({ metric }) => metric === mechanism.metric));
     const breakdown = breakdowns.find(({ id }) => id === whole?.id);
     return { found, cause, breakdowns, ...(breakdown ? { breakdown } : { quantity: mechanism }) };

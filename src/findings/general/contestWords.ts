@@ -26,8 +26,8 @@ function wordGaps({ topic }: Facts, { unit, at, values }: Gaps, spansAxis: boole
     Math.max(first / last, last / first) >= CHANGING_GAP &&
     Math.max(...values) <= WIDER_GAP * Math.max(first, last);
   if (spansAxis && endsTellAll) {
-    const start = topic.parameter ? formatBare(topic, at[0]) : topic.formatSize(at[0]);
-    return say`by ${format(first)} at ${start} and ${format(last)} at ${formatBare(topic, at[at.length - 1])}`;
+    const start = topic.parameter ? formatBare(topic, at[0], at) : topic.formatSize(at[0]);
+    return say`by ${format(first)} at ${start} and ${format(last)} at ${formatBare(topic, at[at.length - 1], at)}`;
   }
   const [least, most] = [Math.min(...values), Math.max(...values)].map((gap) => format(gap));
   return say`by ${least !== most && 'up to '}${most}`;
@@ -68,7 +68,8 @@ function wordWin(facts: Facts, winner: Design, loser: Design): Wording {
 
 function wordCrossing(facts: Facts, { pair: [a, b], wins, losses }: Crossing): Wording {
   const { loses } = chooseVerbs(facts);
-  return say`${wordWin(facts, a, b)} ${wordWhere(facts, wins)}, but ${loses} ${wordWhere(facts, losses, true)}.`;
+  const places = [...wins, ...losses];
+  return say`${wordWin(facts, a, b)} ${wordWhere(facts, wins, false, places)}, but ${loses} ${wordWhere(facts, losses, true, places)}.`;
 }
 
 function wordLead(

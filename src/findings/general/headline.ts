@@ -71,7 +71,8 @@ function wordLargestGap(
   const leads = (a: Design, b: Design): boolean => isBetter(outcomesAt(a, at), outcomesAt(b, at), rules);
   if (!leads(ends[0], better) && !leads(worse, ends[1])) return undefined;
   const format = topic.formatRoughly ?? topic.format;
-  const [best, worst] = ends.map((one) => say`${nameDesign(one)} (${format(meanAt(one, at) ?? NaN)})`);
+  const means = ends.map((one) => meanAt(one, at) ?? NaN);
+  const [best, worst] = ends.map((one, i) => say`${nameDesign(one)} (${format(means[i], means)})`);
   const place = wordPlace(topic, at);
   const isNamed = plainText(previous).toLowerCase().includes(place.toLowerCase());
   return say`${isNamed ? 'There' : place}, the largest gap is between ${best} and ${worst}.`;

@@ -40,8 +40,8 @@ export const nameParameter = ({ name, format }: NonNullable<Topic['parameter']>)
   nameMeasure({ label: name, format });
 
 /** A size without its noun, for a sentence that has named the axis already. */
-export const formatBare = ({ parameter }: Topic, at: number): string =>
-  parameter ? parameter.format(at) : formatNumber(at);
+export const formatBare = ({ parameter }: Topic, at: number, among?: readonly number[]): string =>
+  parameter ? parameter.format(at, among) : formatNumber(at);
 
 /** Opens a sentence: "At 8 agents" or "With fanout 3". Added faults follow: "At 8 agents and with “Crashes” added". */
 export function wordPlace(topic: Topic, at: number, addedFaults: readonly string[] = []): string {
@@ -51,15 +51,15 @@ export function wordPlace(topic: Topic, at: number, addedFaults: readonly string
 
 /**
  * "at every size", "from 8 agents on", "from 3 to 8 agents", "at 16 agents" or "when the fanout is between 2 and 4".
- * With `isBare`, "at 16".
+ * With `isBare`, "at 16". `among` holds all places that the sentence names.
  */
-export function wordWhere(facts: Facts, places: readonly number[], isBare = false): Wording {
+export function wordWhere(facts: Facts, places: readonly number[], isBare = false, among = places): Wording {
   const { topic, sizes } = facts;
   const [from, to] = [places[0], places[places.length - 1]];
   const isScattered = sizes.filter((at) => at >= from && at <= to).length > places.length;
   if (isScattered && places.length > MAX_LISTED)
     return say`at ${2 * places.length > sizes.length ? 'most' : 'some'} ${topic.parameter ? 'values' : 'sizes'}`;
-  const bare = (at: number): string => formatBare(topic, at);
+  const bare = (at: number): string => formatBare(topic, at, among);
   const [isFirst, isLast] = [from === sizes[0], to === sizes.at(-1)];
   if (topic.parameter?.isNamedFirst && !isBare) {
     const verb = isMeasurePlural({ ...topic.parameter, label: topic.parameter.name }) ? 'are' : 'is';
@@ -68,11 +68,11 @@ export function wordWhere(facts: Facts, places: readonly number[], isBare = fals
     if (isLast && !isFirst) return say`${when} ${marked(from, bare(from))} or more`;
     return say`${when} between ${bare(from)} and ${bare(to)}`;
   }
-  const format = (at: number): string => (isBare ? bare(at) : topic.formatSize(at));
+  const format = (at: number): string => (isBare ? bare(at) : topic.formatSize(at, among));
   if (from === to) return say`at ${format(to)}`;
   if (isScattered) return say`at ${format(to).replace(bare(to), () => list.format(places.map(bare)))}`;
   // Along another axis, a range also says what is varied.
   if (isFirst && isLast && !topic.parameter) return say`at every size`;
   if (isLast && !isFirst) return say`from ${marked(from, format(from))} on`;
-  return say`from ${isBare ? `${bare(from)} to ${bare(to)}` : describeRange(from, to, topic)}`;
+  return say`from ${isBare ? `${bare(from)} to ${bare(to)}` : describeRange(from, to, topic, among)}`;
 }

@@ -58,7 +58,8 @@ function topicOf(setup: ScalingSetup): Topic {
   return {
     ...subject,
     // As the chart labels its dots.
-    formatRoughly: (value) => (isRunLength(setup, value) ? 'the whole run' : formatPlotted(value, unit)),
+    formatRoughly: (value, among) =>
+      isRunLength(setup, value) ? 'the whole run' : formatPlotted(value, unit, among),
     kind: isBurden && (kind === 'time' || kind === 'cost') ? kind : undefined,
     isTraffic: isBurden && TRAFFIC.includes(metric),
     isChosen: hasChosenMeasure(setup),

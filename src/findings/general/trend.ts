@@ -175,7 +175,7 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   if (first === last) return say`${wordPlace(topic, last.at)}, ${wordMeasure(topic)} ${format(last.mean)}.`;
   if (isFlat(line, rules)) return wordFlat(topic);
   if (!moves(line, rules))
-    return say`There is no clear trend: results range from ${format(low)} to ${format(high)}.`;
+    return say`There is no clear trend: results range from ${format(low, [low, high])} to ${format(high, [low, high])}.`;
 
   const { peak } = line.shape;
   const turn = peak ?? findLevel(line, rules);
@@ -191,9 +191,13 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   const isUsualTime = topic.kind === 'time' && !topic.isChosen;
   if (isUsualTime && !topic.parameter && rises && first.mean > 0 && end === last)
     return say`A group ${formatRoughly(last.at / first.at)} times as large takes ${formatRoughly(wholeFactor(line))} times as long.`;
-  const [from, to] = [start, end].map(({ mean }) => roughen(topic, start.mean, end.mean).format(mean));
+  const [means, places] = [
+    [start.mean, end.mean],
+    [start.at, end.at],
+  ];
+  const [from, to] = means.map((mean) => roughen(topic, start.mean, end.mean).format(mean, means));
   const move = topic.parameter?.isNamedFirst
-    ? `Increasing ${nameParameter(topic.parameter)} from ${formatBare(topic, start.at)} to ${formatBare(topic, end.at)}`
+    ? `Increasing ${nameParameter(topic.parameter)} from ${formatBare(topic, start.at, places)} to ${formatBare(topic, end.at, places)}`
     : `Going from ${describeRange(start.at, end.at, topic)}`;
   return say`${move} ${rises ? 'raises' : 'lowers'} ${measure} from ${from} to ${to}.`;
 }

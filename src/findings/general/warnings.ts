@@ -120,7 +120,7 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
     return say`${place} ${listFigures(designs, asShares(setbacks), setback)}.`;
   const costs = designs.flatMap((design) => design.cost || []);
   if (!cost || costs.length < 2 || lookAlike(costs[0], costs[1])) return undefined;
-  const prices = costs.map((value) => formatPlotted(value, cost.unit));
+  const prices = costs.map((value) => formatPlotted(value, cost.unit, costs));
   return say`${place} the ${inSentence(cost.label)} is ${listFigures(designs, prices)}.`;
 }
 
@@ -128,7 +128,8 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
 export function wordFaults(facts: Facts, designs: readonly Design[]): Wording | undefined {
   const { topic, at, addedFaults } = facts;
   if (!addedFaults?.length) return undefined;
-  const figures = designs.map((design) => roughen(topic).format(meanAt(design, at) ?? NaN));
+  const means = designs.map((design) => meanAt(design, at) ?? NaN);
+  const figures = means.map((mean) => roughen(topic).format(mean, means));
   const isShared = designs.length > 1 && figures[0] === figures[1];
   return say`${wordPlace(topic, at, addedFaults)}, ${wordMeasure(topic)} ${listFigures(designs, figures)}${isShared && ' for both'}.`;
 }

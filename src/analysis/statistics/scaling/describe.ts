@@ -10,11 +10,14 @@ import { contradictsExponent } from './laws.ts';
 export const RANKING_NOTE =
   'Error is the root mean square miss. Each parameter costs a penalty, and a law that only imitates another or contradicts the data comes last.';
 
+/** Writes a value in the unit that suits those `among` which it is quoted. */
+type ValueFormat = (value: number, among?: readonly number[]) => string;
+
+const formatPlain: ValueFormat = (value) => formatNumber(value);
+
 /** "0.0277 (0.0024 to 0.0531)". */
-export const formatBounded = (
-  { value, low, high }: Bounded,
-  format: (value: number) => string = formatNumber,
-): string => `${format(value)} (${format(low)} to ${format(high)})`;
+export const formatBounded = ({ value, low, high }: Bounded, format: ValueFormat = formatPlain): string =>
+  `${format(value)} (${format(low, [value])} to ${format(high, [value])})`;
 
 /**
  * Writes values of the column `name` in one unit, which suits its measured `values`. A slow rate per second is given as
@@ -65,7 +68,7 @@ export function describeVerdict({ fits, verdict, rivals }: ScalingFit): string {
  */
 export function describeParameters(
   { fits: [best], verdict, exponent }: ScalingFit,
-  formatValue: (value: number) => string = formatNumber,
+  formatValue: ValueFormat = formatPlain,
   formatSize?: (n: number) => string,
 ): string[] {
   if (verdict === 'none') return [];
@@ -87,7 +90,9 @@ export function describeParameters(
       return [`${formatBounded(parameters.b, (b) => formatNumber(Math.exp(b)))} times per agent`];
     case 'log': {
       const { value, low, high } = parameters.a;
-      const [step, least, most] = [value, low, high].map((a) => formatValue(a * Math.LN2));
+      const [step, least, most] = [value, low, high].map((a) =>
+        formatValue(a * Math.LN2, [value * Math.LN2]),
+      );
       return [`${step} per doubling of n (${least} to ${most})`];
     }
     case 'usl': {
@@ -108,10 +113,7 @@ export function describeParameters(
 }
 
 /** A phrase for the level that a law approaches, or none if it has no such level. */
-function describeLimit(
-  { plateau, plateauInterval }: LawFit,
-  formatValue: (value: number) => string,
-): string[] {
+function describeLimit({ plateau, plateauInterval }: LawFit, formatValue: ValueFormat): string[] {
   if (plateau === undefined || !plateauInterval) return [];
   return [`limit ${formatBounded({ value: plateau, ...plateauInterval }, formatValue)}`];
 }
