@@ -35,6 +35,13 @@ describe('two systems, three times apart', () => {
     );
   });
 
+  it('are still told apart if one run has crashed and reports 0', () => {
+    const rows = [...rowsWith('0 0 512 512'), [8, 0, 512]];
+    const unlabelled = rows.map(([n, rate]) => [n, rate]);
+    expect(read(toCsv('threads,tps,cache', rows)).group).toEqual(['cache']);
+    expect(questionOf(toCsv('threads,tps', unlabelled)).message).toMatch(/separate clusters/);
+  });
+
   it('are refused if no column may tell them apart, and each answer is read', () => {
     const text = toCsv('threads,tps,run', rowsWith('1 1 2 2'));
     const { answers, message } = questionOf(text);
@@ -135,4 +142,18 @@ it('finds a kind of value only in whole words', () => {
     'rate',
     'score',
   ]);
+});
+
+it('leaves out the lucky repeats of a size, also if a column marks the runs that timed out', () => {
+  const times = [
+    [600, 600],
+    [600, 600],
+    [600, 584.3],
+    [301.2, 296.4],
+    [151.7, 148.9],
+    [75.3, 74.1],
+  ];
+  const rows = times.flatMap((own, i) => own.map((time) => [2 ** i, time, time === 600]));
+  const { curves } = read(toCsv('workers,time_s,timed_out', rows));
+  expect(curves[0]).toBe('false: 8,301.2 8,296.4 16,151.7 16,148.9 32,75.3 32,74.1');
 });

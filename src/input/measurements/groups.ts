@@ -14,6 +14,8 @@ import { type Ambiguity, detailOf, type MeasurementTable, valuesOf } from './tab
 const MIN_SHARE = 0.5;
 /** The chance that any of a table's columns separates true repeats. */
 const MAX_CHANCE = 0.01;
+/** Up to this share of the values may be 0 or less, and the others still be compared by their ratios. */
+const MAX_FAILED_SHARE = 0.2;
 const MAX_OFFERED_COLUMNS = 4;
 
 interface Candidate {
@@ -46,7 +48,7 @@ function leavesCurves(split: Split, candidate: Candidate, sizes: number): boolea
 
 /** The rows that have both a size and a value. */
 interface Observations {
-  /** Logarithms if all are positive, since noise grows with the value. */
+  /** Logarithms if nearly all are positive, since noise grows with the value. */
   values: number[];
   areLogarithms: boolean;
   logSizes: number[];
@@ -56,9 +58,12 @@ interface Observations {
 
 function observe(table: MeasurementTable, x: string, y: string): Observations {
   const [sizes, values] = [valuesOf(table, x), valuesOf(table, y)];
-  const rows = [...table.rows.keys()].filter((row) => sizes[row] !== null && values[row] !== null);
+  const complete = [...table.rows.keys()].filter((row) => sizes[row] !== null && values[row] !== null);
+  // The 0 of a run that crashed would otherwise outweigh every difference between systems.
+  const positive = complete.filter((row) => Number(values[row]) > 0);
+  const areLogarithms = complete.length - positive.length <= MAX_FAILED_SHARE * complete.length;
+  const rows = areLogarithms ? positive : complete;
   const measured = rows.map((row) => Number(values[row]));
-  const areLogarithms = measured.every((value) => value > 0);
   return {
     values: areLogarithms ? measured.map(Math.log) : measured,
     areLogarithms,

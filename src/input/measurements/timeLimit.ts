@@ -42,7 +42,9 @@ export function findTimeLimit(table: MeasurementTable, { x, y, group = [] }: Rea
   const kind = kindOf(table, y);
   // The lengths of a simulator's runs have a rule of their own, in `unfinished.ts`.
   if (detailOf(table, y).role || (kind !== 'time' && kind !== 'latency')) return undefined;
-  const [sizes, times, ...labels] = [x, y, ...group].map((name) => valuesOf(table, name));
+  // A column that says how a run ended would set the lucky repeats apart from those that reached the limit.
+  const systems = group.filter((name) => !/timed.?out|status|outcome/i.test(name));
+  const [sizes, times, ...labels] = [x, y, ...systems].map((name) => valuesOf(table, name));
   const rows = [...times.keys()].filter((row) => sizes[row] !== null && times[row] !== null);
   const limit = max(rows, (row) => times[row]) ?? 0;
   const isCapped = (row: number): boolean => times[row] === limit;
