@@ -45,6 +45,8 @@ export interface Listing {
   shownOn?: { example: string; fault?: string };
   /** Its row in Compare has these values in place of defaults that its advocates would not choose. */
   rowValues?: Readonly<Record<string, Value>>;
+  /** A parameter that its row in Compare leaves at the default, and what the row says if others have another value. */
+  unshared?: { key: string; remark: string };
   /** A second row in Compare, with these values. */
   variant?: { label: string; tagline: string; values: Readonly<Record<string, Value>> };
 }

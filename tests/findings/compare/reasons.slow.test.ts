@@ -21,9 +21,10 @@ const reasonOf = (id: string, path: string, ...rows: string[]) =>
   readReason(tick(documentOf(id), path, ...rows));
 
 /** Ticks the rows that are not on screen yet, and asks why the first is behind the second. */
-function askAbout(id: string, path: string, rows: [loser: string, leader: string]) {
-  const missing = rows.filter((row) => locateOption(catalog, documentOf(id), path, row) < 0);
-  const document = tick(documentOf(id), path, ...missing);
+function askAbout(id: string, path: string, rows: [loser: string, leader: string], agents?: number) {
+  const card = agents ? tweak(documentOf(id), 'agents', agents) : documentOf(id);
+  const missing = rows.filter((row) => locateOption(catalog, card, path, row) < 0);
+  const document = tick(card, path, ...missing);
   const [loser, leader] = rows.map((row) => locateOption(catalog, document, path, row));
   return readReason(document, { loser, leader });
 }
@@ -100,6 +101,12 @@ describe('a reason', () => {
     expect(text).toBe(
       `Grid is behind because its agents are ${hops} hops apart on average, against 1 for Complete graph.`,
     );
+  });
+
+  test('does not blame the hops of Small world, since a random graph with about as many does much better', async () => {
+    const { text, setup } = await askAbout('shared-learning', 'topology', ['watts-strogatz', 'complete']);
+    expect(setup).toBeDefined();
+    expect(text ?? '').not.toContain('hops');
   });
 
   test('blames packet loss for Direct broadcast, which reaches everyone without it', async () => {
@@ -193,12 +200,12 @@ describe('a declared weakness', () => {
     ]);
   });
 
-  test.each([
+  test.each<[string, string, string, string, string, number?]>([
     ['subagent-cost', 'architecture', 'centralized', 'single', 'Without repeated work'],
     ['subagent-cost', 'architecture', 'hybrid', 'centralized', 'Without peer checks'],
     ['subagent-cost', 'architecture', 'single:variant', 'single', 'With one pass'],
-    ['how-many', 'architecture', 'chain', 'decentralized', 'Without a deadline'],
-    ['how-many', 'architecture', 'hierarchy', 'decentralized', 'Without middle managers'],
+    ['how-many', 'architecture', 'chain', 'decentralized', 'Without a deadline', 6],
+    ['how-many', 'architecture', 'hierarchy', 'decentralized', 'Without middle managers', 6],
     ['specialists', 'architecture', 'decentralized', 'centralized', 'With only one type of work'],
     ['specialists', 'architecture.giving', 'learned', 'skill', 'With only one type of work'],
     ['trust', 'architecture.voting', 'alike', 'record', 'Without dishonest agents'],
@@ -207,8 +214,8 @@ describe('a declared weakness', () => {
     ['erasure-coding', 'protocol', 'plumtree', 'spanning-tree', 'Without packet loss'],
     ['small-world-gossip', 'topology', 'star', 'watts-strogatz', 'If agents also pull'],
     ['changing-picture', 'learner.compression', 'qsgd@1', 'none', 'With 127 levels'],
-  ])('on %s, the %s %s catches up with %s: %s', async (id, path, loser, leader, label) => {
-    const { reason, text } = await askAbout(id, path, [loser, leader]);
+  ])('on %s, the %s %s catches up with %s: %s', async (id, path, loser, leader, label, agents) => {
+    const { reason, text } = await askAbout(id, path, [loser, leader], agents);
     expect(reason?.rows[1].label).toBe(label);
     expect(text).toContain(`. ${label}, `);
   });

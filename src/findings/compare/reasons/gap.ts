@@ -119,7 +119,7 @@ export async function runPair(
 }
 
 /** Positive while the first is behind. It is in points for a percentage, and otherwise the logarithm of a ratio. */
-export function measureGap([behind, ahead]: Pair<Runs>, { better, isPercent }: Rules): number {
+export function measureGap([behind, ahead]: Pair<Pick<Runs, 'mean'>>, { better, isPercent }: Rules): number {
   const gap = isPercent ? ahead.mean - behind.mean : Math.log(ahead.mean / behind.mean);
   return better === 'more' ? gap : -gap;
 }

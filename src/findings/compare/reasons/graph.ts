@@ -1,4 +1,5 @@
 /** The reason that lies in a topology. A graph's property cannot be removed, so the list's other rows are the evidence. */
+import { meanOf } from '../../../analysis/statistics/interval.ts';
 import { say } from '../../../content/examples/finding.ts';
 import { formatCount, formatRoughly } from '../../../document/format.ts';
 import { findParameter } from '../../../document/parameters.ts';
@@ -7,13 +8,15 @@ import type { GraphShape } from '../../../engine/math/graphs/shape.ts';
 import { isBetter } from '../../judge.ts';
 import { rankFigures } from '../ranking.ts';
 import { listRows } from '../setup.ts';
-import { CLEAR_RATIO, type Clause, type Gap } from './gap.ts';
+import { CLEAR_RATIO, type Clause, type Gap, measureGap } from './gap.ts';
 import { SENDING_LIMIT } from './obstacles.ts';
 
 /** A hub or a load is a handicap from this ratio on. */
 const LARGE_RATIO = 3;
 /** The most pairs of rows that may speak against a handicap, for each that speaks for it. */
 const MAX_DISSENT = 0.1;
+/** Two graphs have about as many hops within this ratio. */
+const SIMILAR_RATIO = 1.2;
 
 type Handicap = 'hops' | 'hub' | 'load';
 
@@ -90,6 +93,12 @@ export async function explainByGraph(gap: Gap): Promise<Clause> {
     ({ shape, outcomes }) =>
       shape.hops >= CLEAR_RATIO * behind.hops && !isBetter(runs[0].outcomes, outcomes, rules),
   );
-  if (isMatched) return undefined;
+  // So it does if a graph with about as many hops closes half of the gap.
+  const isOvertaken = rows.some(
+    ({ shape, outcomes }) =>
+      SIMILAR_RATIO * shape.hops >= behind.hops &&
+      measureGap([{ mean: meanOf(outcomes) }, runs[1]], rules) <= measureGap(runs, rules) / 2,
+  );
+  if (isMatched || isOvertaken) return undefined;
   return say`its agents are ${formatRoughly(behind.hops)} hops apart on average, against ${formatRoughly(ahead.hops)} for ${winner}`;
 }

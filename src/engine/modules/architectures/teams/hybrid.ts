@@ -34,6 +34,13 @@ export const hybrid = defineTeam<typeof params>(
     source: 'Hybrid multi-agent system of arXiv:2512.08296.',
     profile: {
       caveat: LATER_BENCHMARKS_MISS,
+      compareNotes: [
+        {
+          lists: ['architecture'],
+          text: 'Equals Centralized while tests are on',
+          when: [{ key: 'tests', is: [true] }],
+        },
+      ],
       weaknesses: [
         ...ORCHESTRATOR_WEAKNESSES,
         {

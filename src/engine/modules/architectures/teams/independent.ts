@@ -6,6 +6,7 @@
  * If the answers are concatenated, the agents by default also split the reasoning of one attempt per step, as
  * in the matched budgets of arXiv:2512.08296. That makes the design cheap, and weak on sequential steps.
  */
+import { formatShare } from '../../../contract/format.ts';
 import { incentiveParams } from './incentives/params.ts';
 import { aggregationParams } from './shared/aggregationParams.ts';
 import { LATER_BENCHMARKS_MISS } from './shared/caveat.ts';
@@ -21,6 +22,8 @@ import { finishSoloAttempt, soloDesign, startNextAttempt } from './shared/single
 import { addGroup, type Team } from './shared/state.ts';
 import { IGNORES_SKILLS, REPEATS_WORK } from './shared/weaknesses.ts';
 
+const SAME_ERROR = teamParams.sameError.default;
+
 export const independent = defineTeam(
   {
     id: 'independent',
@@ -32,6 +35,17 @@ export const independent = defineTeam(
       'Independent multi-agent system of arXiv:2512.08296; votes over answers as in Wang et al., Self-consistency, 2022.',
     profile: {
       caveat: LATER_BENCHMARKS_MISS,
+      compareNotes: [
+        {
+          lists: ['architecture'],
+          text: `Assumes that two wrong votes agree ${formatShare(SAME_ERROR)} of the time`,
+          when: [
+            { key: 'voting', not: 'concatenate' },
+            { key: 'sameError', is: [SAME_ERROR] },
+          ],
+          unless: [{ key: 'population.skill', is: [1] }],
+        },
+      ],
       weaknesses: [
         {
           clause: 'a liar’s vote counts as much as an honest one',
@@ -42,7 +56,11 @@ export const independent = defineTeam(
         IGNORES_SKILLS,
       ],
     },
-    demo: { ...independentDemo, rowValues: { voting: 'alike' } },
+    demo: {
+      ...independentDemo,
+      rowValues: { voting: 'alike' },
+      unshared: { key: 'repeated', remark: 'Each does the whole task, so Repeated work is 0' },
+    },
     params: { ...teamParams, ...sharingParams, ...aggregationParams, ...incentiveParams },
   },
   {

@@ -83,7 +83,9 @@ export function createHotStuff(
       sendsToNeighbours: false,
       isFalsifiable: true,
       guarantee: 'liars',
-      compareNotes: [{ lists: ['protocol'], text: 'Batches more', measure: 'messages-per-commit' }],
+      compareNotes: chained
+        ? []
+        : [{ lists: ['protocol'], text: 'Batches more', measure: 'messages-per-commit' }],
     },
     demo: chained ? chainedHotstuffDemo : basicHotstuffDemo,
     params: createParams(chained),

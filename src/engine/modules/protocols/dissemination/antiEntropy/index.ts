@@ -64,6 +64,8 @@ const RULES = {
   keep: { when: 'Updates arrive', action: 'Keep those that are new.' },
 } satisfies Record<string, AlgorithmRule>;
 
+const ONLY_PUSHES = [{ key: 'mode', is: ['push'] }];
+
 const params = { mode, timing, periodSeconds: { ...periodSeconds, default: 2 }, contactLoss };
 type Values = ValuesOf<typeof params>;
 
@@ -86,11 +88,13 @@ export const antiEntropy = defineProtocol<typeof params, AntiEntropyState>({
   source: 'Demers et al., Epidemic algorithms for replicated database maintenance, PODC 1987, section 1.3.',
   profile: {
     hasTimers: [{ key: 'timing', is: ['poisson'] }],
+    compareNotes: [{ lists: ['protocol'], text: 'In push mode, not its usual push-pull', when: ONLY_PUSHES }],
     weaknesses: [
       WAITS_FOR_ROUND,
       {
         clause: 'it compares digests before it sends an update, which takes further trips',
         test: NO_LATENCY,
+        when: ONLY_PUSHES,
       },
     ],
   },
