@@ -2,13 +2,7 @@
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
 import type { Design, Question } from '../questions/question.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
-import {
-  PERCENT_MARGIN,
-  type Relation,
-  RELATIVE_MARGIN,
-  relate,
-  relateEstimates,
-} from '../../analysis/statistics/relation.ts';
+import { compareOutcomes, type Outcomes, type Relation, relate } from '../../analysis/statistics/relation.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { allDesigns } from '../questions/setting.ts';
 
@@ -44,8 +38,8 @@ export const ADVISOR_MEASURES = [
 export interface TradeOff {
   /** Tasks with every step correct, in %. */
   success: number;
-  /** Half of the 95% confidence interval of `success`. */
-  margin: number;
+  /** The same in each seed, unrounded. All designs have the same seeds. */
+  outcomes: Outcomes;
   /** Per task, whether it succeeds or not. */
   minutes: number;
   dollars: number;
@@ -54,6 +48,8 @@ export interface TradeOff {
 export interface Candidate extends TradeOff {
   design: string;
   agents: number;
+  /** Half of the 95% confidence interval of `success`. */
+  margin: number;
   /** In %. */
   stepsCorrect: number;
   /** Tasks on which each limit prevented further work, in %. */
@@ -92,6 +88,7 @@ function toCandidate(
     design: design.id,
     agents,
     success: Number(mean.toFixed(1)),
+    outcomes: successRates,
     margin: half,
     stepsCorrect: means['environment.stepsRight'],
     failures: Object.fromEntries(
@@ -138,12 +135,9 @@ const isNoWorse = (a: TradeOff, b: TradeOff): boolean =>
 export const paretoFront = <T extends TradeOff>(all: readonly T[]): T[] =>
   all.filter((design) => !all.some((other) => isNoWorse(other, design) && !isNoWorse(design, other)));
 
-/** The margin narrows near 100%, where one point can be most of the failures. */
-export function relateSuccess(first: TradeOff, second: TradeOff): Relation {
-  const failureRate = 100 - Math.max(first.success, second.success);
-  const [a, b] = [first, second].map(({ success, margin }) => ({ mean: success, half: margin }));
-  return relateEstimates(a, b, Math.min(PERCENT_MARGIN, RELATIVE_MARGIN * failureRate));
-}
+/** By the Playground's rule, so that a lead is still one when the user opens the two designs there. */
+export const relateSuccess = (first: TradeOff, second: TradeOff): Relation =>
+  compareOutcomes(first.outcomes, second.outcomes, { isPercent: true });
 
 export const isBehind = (design: TradeOff, other: TradeOff): boolean =>
   relateSuccess(design, other) === 'behind';

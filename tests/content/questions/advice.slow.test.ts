@@ -1,4 +1,6 @@
+import { mean, range } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { relateSeeds } from '../../../src/analysis/statistics/relation.ts';
 import {
   describeDependence,
   describeRecommendation,
@@ -24,11 +26,14 @@ import {
   withOverlook,
 } from '../../../src/app/questions/advisor/store/advisor.ts';
 
+/** Its 20 seeds scatter evenly around `success`, so that the 95% interval is about `margin` to either side. */
 const design = (success: number, minutes: number, dollars: number, margin = 0): TradeOff => ({
   success,
   minutes,
   dollars,
-  margin,
+  outcomes: range(1, 11).flatMap((k) =>
+    [3, -3].map((size) => success + size * margin * Math.sin(k * success)),
+  ),
 });
 
 describe('the recommendation', () => {
@@ -42,9 +47,16 @@ describe('the recommendation', () => {
     expect(recommend([])).toBeUndefined();
   });
 
-  it('does not trade 99.9% for 99% to save money', () => {
-    const accurate = design(99.9, 1, 2, 0.05);
-    expect(recommend([design(99, 1, 1, 0.2), accurate])).toBe(accurate);
+  it('pays for a lead only if the Playground would name it', () => {
+    const cheap = design(90, 1, 1);
+    const withGains = (gains: number[]): TradeOff => ({
+      ...design(90 + mean(gains)!, 1, 2),
+      outcomes: cheap.outcomes.map((one, seed) => one + gains[seed % 2]),
+    });
+    const [steady, noisy] = [withGains([4, 2]), withGains([8, -2])];
+    // The noisy lead is outside a plain 95% interval, which does not allow for several comparisons.
+    expect(relateSeeds(noisy.outcomes, cheap.outcomes, 2)).toBe('ahead');
+    expect([recommend([cheap, steady]), recommend([cheap, noisy])]).toEqual([steady, cheap]);
   });
 
   it('does not pay for a lead in success that is within noise', () => {
@@ -75,6 +87,7 @@ describe('one agent against a team', () => {
     ...design(success, 10, 1, 3),
     design: id,
     agents: 1,
+    margin: 3,
     stepsCorrect: 90,
     stoppedByBudget: 0,
     stoppedByDeadline: 0,
@@ -149,6 +162,13 @@ describe('the shipped runs', () => {
     expect(fitted).toBeGreaterThan(1);
     expect(none).toBe(1);
   });
+});
+
+it('does not recommend an orchestrator with one worker for a lead that is too close to call', () => {
+  const inputs = { ...defaultInputs, parallel: 20, accuracy: 95 };
+  const samples = computeSamples({ ...advisorStudy({ inputs }), vary: { agents: [2] } }, 1);
+  const { all, recommendation } = advise(inputs, samples, true);
+  expect([all[0].design, recommendation?.design]).toEqual(['lead', 'alone']);
 });
 
 describe('failing designs', () => {
