@@ -39,7 +39,7 @@ it.each(sampled(withReadout, ({ id }) => id, 20))(
 );
 
 it('no row whose figure is no metric has a curve or a measured headline, which would answer another question', () => {
-  const others = rows.filter(({ ours }) => ours?.scenario && !ours.readout);
+  const others = rows.filter(({ ours }) => ours?.scenario && !ours.readout && typeof ours.value === 'number');
   expect(others.length).toBeGreaterThan(0);
   for (const row of others) {
     const document = documentOfRow(row, row.ours!.scenario!);
@@ -48,7 +48,11 @@ it('no row whose figure is no metric has a curve or a measured headline, which w
   }
 });
 
-it('the link of such a row quotes its figure', () => {
+it('a row without a single figure leaves the scenario its ordinary headline', () => {
+  expect(open(rows.find(({ id }) => id === 'ARCHPUB-decentralized')!).view.headline).toBeUndefined();
+});
+
+it('the link of a row with a figure that is no metric quotes it', () => {
   const { view } = open(rows.find(({ id }) => id === 'RAFT-msgs-n5')!);
   expect(view.headline?.quote).toMatch(
     /^Evidence has 8 for “AppendEntries \+ replies per committed entry”\./,

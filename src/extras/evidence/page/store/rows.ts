@@ -156,15 +156,17 @@ export const formatResult = ({ ours }: EvidenceRow): string =>
 /**
  * One of a row's runs, for the Playground. Its headline gives the row's metric as the row has read it. If no metric
  * holds the row's figure, a curve or a measured headline would answer another question, so the headline quotes the row.
+ * A row without a single figure to quote leaves the scenario its ordinary headline.
  */
 export function documentOfRow(row: EvidenceRow, scenario: Scenario): PlaygroundDocument {
   const { id, ours } = row;
   const opened = { scenario, commands: [], pinned: [] };
   const about = `One of the runs behind the case ${id} in Evidence.`;
   if (!ours?.readout) {
-    const figure = typeof ours?.value === 'number' ? formatResult(row) : 'its result';
-    const quote = `Evidence has ${figure} for “${metricName(row)}”. This run only illustrates that case.`;
-    return { ...opened, view: { about, headline: { quote }, scaling: { tile: false } } };
+    const view = { about, scaling: { tile: false } };
+    if (typeof ours?.value !== 'number') return { ...opened, view };
+    const quote = `Evidence has ${formatResult(row)} for “${metricName(row)}”. This run only illustrates that case.`;
+    return { ...opened, view: { ...view, headline: { quote } } };
   }
   const { metric, seconds } = ours.readout;
   const { agents } = scenario;
