@@ -83,6 +83,16 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     read: ({ sojournSeconds, answered }) => ratio(sojournSeconds, answered),
   },
   {
+    id: 'little-latency',
+    label: 'Latency by Little’s law',
+    unit: 's',
+    help: 'Mean number of requests L in the system, divided by the rate of responses. It also counts the time of requests that are still waiting.',
+    better: 'less',
+    count: ({ answered }) => answered,
+    read: ({ occupancyIntegral, occupancyUpdatedAt, open, answered }, { now }) =>
+      ratio(occupancyIntegral + open.size * (now - occupancyUpdatedAt), answered),
+  },
+  {
     id: 'p50',
     label: 'Median latency',
     unit: 's',

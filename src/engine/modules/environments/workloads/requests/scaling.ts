@@ -144,6 +144,8 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
     missing: 'no request is answered',
   } as const;
   const help = 'At the scenario’s own load.';
+  // All users of a closed loop start at an empty queue, so a run may end before any response has had the full wait.
+  const meanLatency = isOpen ? 'environment.sojourn' : 'environment.little-latency';
   return {
     sizes: isOpen ? [3, 36] : [1, 64],
     work: isOpen
@@ -167,7 +169,7 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
       throughputMeasure(values),
       ...(isOpen ? [perMachineMeasure(values)] : []),
       { id: 'p99', label: 'p99 latency', help, metric: 'environment.p99', ...latency },
-      { id: 'latency', label: 'Mean latency', help, metric: 'environment.sojourn', ...latency },
+      { id: 'latency', label: 'Mean latency', help, metric: meanLatency, ...latency },
     ],
   };
 }
