@@ -11,13 +11,10 @@ const FOLDER = './__snapshots__/pictures';
 const ACCEPTED_LOSSES: Record<string, string[]> = {
   // The lowest rows of the stage have room for one note, and this is the second.
   'cheap-or-strong.phone': ['dropped: no right answer given'],
-  // With three rows, the stage has no room to name the part that a review sent back.
-  'how-many.desktop': ['dropped: part 1 wrong: rejected'],
-  'how-many.phone': ['dropped: part 1 wrong: sent back'],
-  // Both timelines share the screen, so nine lanes are too low for text. The legend names the bar.
-  // The minority's caption, "no majority", takes the only room.
-  'partition.phone': ['dropped: blocked'],
+  // With three rows, the stage has no room to name the part that a review caught.
+  'how-many.phone': ['dropped: part 1 wrong: caught, not repaired'],
   // On a phone, these do not fit in the smallest type.
+  'fedavg.phone': ['dropped: Server', 'dropped: Server'],
   'model-poisoning.phone': ['dropped: Server', 'dropped: Server'],
   'workflow-patterns.phone': ['dropped: slowest: mean 4.7 s', 'dropped: All wait for the slowest'],
   'raft-figure-8.phone': [

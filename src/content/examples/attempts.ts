@@ -120,6 +120,7 @@ export const attemptExamples: Example[] = defineExamples([
     ...customModelOptions,
     slidersReplayFrom: 0,
     sliderRanges,
+    curveRanges: { success: [0, 100] },
     scenario: {
       agents: 3,
       network: teamNetwork,
@@ -131,7 +132,7 @@ export const attemptExamples: Example[] = defineExamples([
     view: {
       ...view,
       charts: [SUCCESS, CALLS, 'environment.notChosen'],
-      scaling: { against: CALLS, from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
+      scaling: { against: COST, from: 1, to: 7, steps: 7, spacing: 'linear', seeds: 12 },
       // No slider for agents: the calls are equal only at these two sizes. Scaling compares the others.
       controls: ['architecture.persuasion', 'environment.correlationScale', 'environment.preset'],
     },

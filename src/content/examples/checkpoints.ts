@@ -50,7 +50,7 @@ export const checkpointExamples: Example[] = defineExamples([
     },
     curveRanges: { [EFFICIENCY]: [0, 100] },
     slidersReplayFrom: 0,
-    stillAt: 230,
+    stillAt: 6080,
     hasRealAlternatives: true,
     keywords: 'Young-Daly, backup, recovery, failover, standby, MTBF, crash, autosave',
     scenario: {
@@ -77,12 +77,13 @@ export const checkpointExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Checkpoints',
-      charts: ['remedies.0.done', LOST],
+      charts: [EFFICIENCY, LOST],
       scaling: { measure: EFFICIENCY, against: INTERVAL, axes: 'log-x', seeds: 12, seconds: 5 * 3600 },
       controls: [INTERVAL, BETWEEN_CRASHES, SAVE_SECONDS],
-      start: 150,
+      // Useful time is counted as jobs finish, and it takes dozens of them to settle.
+      start: 6000,
       pace: 12,
-      duration: 1000,
+      duration: 7200,
       window: 0,
     },
   },

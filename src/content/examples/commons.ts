@@ -137,6 +137,7 @@ export const commonsExamples = defineExamples([
       panel: 'Boats',
       charts: [CATCH],
       xAxis: 'learner.rounds',
+      agentValue: 'value',
       controls: ['agents', HARM, FEE],
       scaling: { measure: CATCH, seeds: 4, axes: 'linear' },
       window: 0,

@@ -3,6 +3,8 @@ import { formatNumber } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { type CardFinding, marked, say, type Wording } from './finding.ts';
+import { doublingFactor, nameFactor, worsens } from './lines.ts';
 import type { ReadSetting } from '../schema/setting.ts';
 import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
@@ -33,6 +35,16 @@ function compareInSplit(...runs: Reading[]): string {
   if (twoPhase === 0)
     return `The majority side keeps working with Multi-Paxos, at ${count(paxos, 'command')} a second; two-phase commit stops.`;
   return `During the split, Multi-Paxos commits ${count(paxos, 'command')} a second, and two-phase commit ${formatNumber(twoPhase, 2)}.`;
+}
+
+function wordAgreement({ current, at, general, hasOtherSettings }: CardFinding): Wording {
+  const liars = agentsIn(at, Number(current.setting('faults.0.liars')) || 0);
+  if (3 * liars >= at)
+    return say`A third or more of the replicas lie, so PBFT no longer guarantees agreement.`;
+  if (hasOtherSettings) return general;
+  const growth =
+    worsens(current) && ` Twice the replicas need about ${nameFactor(doublingFactor(current))} as many.`;
+  return say`With ${count(liars, 'liar')} among ${marked(at)}, the replicas agree, at ${count(current.now.mean, 'message')} per command.${growth}`;
 }
 
 export const consensusExamples: Example[] = defineExamples([
@@ -164,7 +176,7 @@ export const consensusExamples: Example[] = defineExamples([
       },
     },
     winner: 'Longer, random timeout',
-    summaryView: { panel: 'Timeline' },
+    summaryView: { panel: 'Timeline', opens: true },
     view: {
       main: 'network',
       panel: 'Round trip and timeout',
@@ -190,19 +202,7 @@ export const consensusExamples: Example[] = defineExamples([
     description:
       'Replicas vote on each command in three phases. Any Byzantine replica sends conflicting messages.',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',
-    answer: {
-      state(run) {
-        const agents = numberOf(run, 'agents');
-        const liars = agentsIn(agents, numberOf(run, 'faults.0.liars') || 0);
-        if (3 * liars >= agents)
-          return 'A third or more of the replicas lie, so PBFT no longer guarantees agreement.';
-        if (3 * run.value('world.alive') < 2 * agents)
-          return `The quorum is lost, with ${countCommands(run)} committed${liars > 0 ? ' besides any that a liar invented' : ''}.`;
-        const facts = `with ${count(liars, 'liar')} among ${agents}, the replicas agree on ${countCommands(run)} in ${run.time}`;
-        if (run.bySeed(COMMITTED).includes(0)) return conclude(run, COMMITTED, 'Voting can stall', facts);
-        return conclude(run, COMMITTED, liars > 0 ? 'Yes' : undefined, facts);
-      },
-    },
+    answer: { word: wordAgreement },
     suggestion: 'crash two honest replicas.',
     action: { crash: [1, 2], effect: 'no quorum is left' },
     menu: 'protocol',
@@ -221,7 +221,7 @@ export const consensusExamples: Example[] = defineExamples([
       environment: { ...environment, rate: 25 },
       faults: [{ id: 'byzantine', liars: 1, behaviour: 'equivocating', who: 'first' }],
     },
-    summaryView: {},
+    summaryView: { opens: true },
     view: {
       main: 'network',
       charts: ['protocol.committed'],
@@ -265,7 +265,8 @@ export const consensusExamples: Example[] = defineExamples([
     },
     stillAt: 4.5,
     slidersReplayFrom: 0.4,
-    replayAt: 12,
+    // The picture is held just before the coordinator returns, while its participants are still blocked.
+    replayAt: 9.8,
     keywords: '2PC, atomic commit, blocking, in doubt, coordinator failure, distributed transaction, locks',
     scenario: {
       agents: 5,
@@ -314,6 +315,7 @@ export const consensusExamples: Example[] = defineExamples([
       'network.meanSeconds': [0.002, 0.2],
       'network.loss': [0, 0.5],
     },
+    labels: { 'partition-commits': 'Commits while split' },
     stillAt: 3,
     slidersReplayFrom: 5,
     hasRealAlternatives: true,
@@ -326,7 +328,7 @@ export const consensusExamples: Example[] = defineExamples([
       faults: [{ id: 'partition', how: 'named', named: '2,3', law: 'once', atSeconds: 1, lastsSeconds: 4 }],
     },
     pinned: { 'Two-phase commit': { own: ['protocol'], protocol: { id: 'two-phase-commit' } } },
-    summaryView: {},
+    summaryView: { opens: true },
     view: {
       main: 'network',
       panel: 'Timeline',

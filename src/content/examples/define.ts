@@ -29,8 +29,13 @@ interface ExampleSpec extends Omit<Example, 'document'>, Omit<DisplaySettings, '
   winner?: string;
   /** With pinned runs, a picture in `main` opens side by side. The scaling curve is shown unless `scaling.tile` is false. */
   view: ViewSettings;
-  /** Offers the opening picture as Live, and the Environment view as Summary. If both are its panels, name the summary's. */
-  summaryView?: { panel?: string };
+  /** Offers the picture of `view` as Live, and the Environment view as Summary. */
+  summaryView?: {
+    /** Needed if both pictures are panels of the Environment view. */
+    panel?: string;
+    /** The example opens on Summary instead of Live. */
+    opens?: boolean;
+  };
 }
 
 /** Opens the Compare view with the main picture once per run. Other views stay as they are. */
@@ -75,7 +80,10 @@ function defineExample(spec: ExampleSpec): Example {
     ...(label && { label }),
     ...(pinnedRuns.length > 0 && { design: label ?? 'first' }),
   };
-  const viewWithCurve = { ...view, scaling: { tile: true, ...view.scaling } };
+  const opening: ViewSettings = summaryView?.opens
+    ? { ...view, main: 'environment', panel: summaryView.panel ?? view.panel }
+    : view;
+  const viewWithCurve = { ...opening, scaling: { tile: true, ...view.scaling } };
   return {
     ...{ id, listing, source, title, question, description, summary, keywords },
     ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat },

@@ -38,7 +38,8 @@ const deployment = {
   backoffSeconds: 0.1,
 };
 
-const effort = { budget: 1000, turnSeconds: 1, tries: 'all' };
+/** Nobody overlooks a part, since that would favour the team even without crashes. */
+const effort = { budget: 1000, turnSeconds: 1, tries: 'all', overlook: 0 };
 
 export const failureExamples: Example[] = defineExamples([
   {
@@ -105,6 +106,7 @@ export const failureExamples: Example[] = defineExamples([
         spacing: 'linear',
         seeds: 4,
       },
+      agentValue: 'queue',
       controls: ['agents', 'architecture.crashing', 'architecture.deploySeconds'],
       pace: 1,
       start: 20,

@@ -1,8 +1,10 @@
 import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
-import { formatNumber } from '../../engine/contract/format.ts';
-import type { Reading } from './answer.ts';
+import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
+import type { Conclusion, Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { type CardFinding, say, type Wording } from './finding.ts';
+import { doublingFactor, sizeOf, SLIGHT } from './lines.ts';
 import { conclude, contrast, count, numberOf, sortBySetting, YES_IF_LOWER } from './resultPhrases.ts';
 
 const oneRumour = { id: 'facts', meanSeconds: 0.01, limit: 1 };
@@ -12,14 +14,43 @@ const outbreak = { id: 'sir', recoverySeconds: 4 };
 
 const COVERAGE = 'environment.spread';
 const TIME_TO_ALL = 'environment.allKnow';
+const FALSE_SUSPICIONS = 'protocol.false-suspicions';
 
-/** Push-sum has found the average once its largest error is this share of the first. */
-const CONVERGED = 0.01;
-/** A smaller error would need an exponent. */
-const NEGLIGIBLE_ERROR = 1e-4;
+const formatSeconds = (seconds: number): string => formatQuantity(seconds, 's', 2);
 
 export const describeReach = (run: Reading): string =>
   run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
+
+function wordHubs({ current, at, general, hasOtherSettings }: CardFinding): Wording {
+  if (hasOtherSettings) return general;
+  // Only a scale-free graph has a number of links for each new agent.
+  const hasHubs = typeof current.setting('topology.links') === 'number';
+  return say`The rumour reaches all ${sizeOf(at)} in ${formatSeconds(current.now.mean)}.${hasHubs && ' Hubs tend to hear it first, because so many neighbours can tell them.'}`;
+}
+
+function wordDetection({ current, at, general, hasOtherSettings }: CardFinding): Wording {
+  if (hasOtherSettings) return general;
+  const alarms = current.now.metric(FALSE_SUSPICIONS);
+  const growth = doublingFactor(current) < SLIGHT && ' A larger group takes hardly longer.';
+  return say`Among ${sizeOf(at, 'member')}, the first suspects a crash after ${formatSeconds(current.now.mean)} on average${alarms >= 1 && `, amid ${count(alarms, 'false alarm')}`}.${growth}`;
+}
+
+/** The curve has a target for agreement only if the estimates can reach the true average. Otherwise it plots their error. */
+function describeAveraging(run: Reading): Conclusion | string {
+  if (run.curve?.target === undefined) {
+    const error = 'protocol.error';
+    const verdict = numberOf(run, 'network.loss') > 0 ? 'Not exactly, as packets get lost' : undefined;
+    return conclude(run, error, verdict, `the worst estimate ends ${run.text(error)} from the average`);
+  }
+  const time = 'world.seconds';
+  if (!run.has(time)) return 'The estimates do not always come to agree.';
+  return conclude(
+    run,
+    time,
+    'Yes',
+    `${count(numberOf(run, 'agents'), 'agent')} agree on the average after ${run.text(time)}`,
+  );
+}
 
 export const gossipExamples: Example[] = defineExamples([
   {
@@ -31,14 +62,7 @@ export const gossipExamples: Example[] = defineExamples([
       'Every round, each agent that knows the rumour tells neighbours at random. Hubs have many neighbours.',
     summary:
       'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
-    answer: {
-      state(run) {
-        const half = run.when(COVERAGE, { atLeast: 50 });
-        return half.has('world.seconds')
-          ? `The rumour reaches half of ${count(numberOf(run, 'agents'), 'agent')} in ${half.text('world.seconds')}, and ${describeReach(run)}.`
-          : `The rumour reaches only ${run.text(COVERAGE)} of the agents in ${run.time}.`;
-      },
-    },
+    answer: { word: wordHubs },
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
@@ -261,21 +285,7 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Each agent starts with a number. Every round, it passes half of what it holds to a random neighbour.',
     summary: 'Agents converge on the average of their values without any coordinator.',
-    answer: {
-      state(run) {
-        const error = 'protocol.error';
-        const start = run.when(error, { atLeast: 0 });
-        const end = run.value(error) < NEGLIGIBLE_ERROR ? `under ${NEGLIGIBLE_ERROR}` : run.text(error);
-        const shortOfYes = numberOf(run, 'network.loss') > 0 ? 'Not exactly, as packets get lost' : 'Not yet';
-        const verdict = run.value(error) <= CONVERGED * start.value(error) ? 'Yes' : shortOfYes;
-        return conclude(
-          run,
-          error,
-          verdict,
-          `the worst estimate’s error goes from ${start.text(error)} to ${end} in ${run.time}`,
-        );
-      },
-    },
+    answer: { source: 'point', state: describeAveraging },
     suggestion: 'lose 30% of the packets.',
     action: { set: { 'network.loss': 0.3 }, from: 20, effect: 'the error stops shrinking' },
     menu: 'topology',
@@ -314,19 +324,7 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Members ping each other at random. They suspect one that stays silent, and pass the suspicion on.',
     summary: 'Members probe each other and gossip their suspicions until everyone knows about a crash.',
-    answer: {
-      state(run) {
-        const alarms = run.value('protocol.false-suspicions');
-        const ending = alarms >= 1 ? `, amid ${count(alarms, 'false alarm')}.` : '.';
-        if (run.value('world.available') === 100) return `No member crashes in ${run.time}${ending}`;
-        if (!run.has('protocol.detection'))
-          return `A crash can go undetected for the rest of the ${run.time}${ending}`;
-        const spread = run.has('protocol.dissemination')
-          ? `and all are sure after ${run.text('protocol.dissemination')}`
-          : `but some may still be unsure at ${run.time}`;
-        return `One member suspects a crash after ${run.text('protocol.detection')}, ${spread}${ending}`;
-      },
-    },
+    answer: { word: wordDetection, metrics: [FALSE_SUSPICIONS] },
     suggestion: 'lose 30% of the packets to cause false suspicions.',
     action: { set: { 'network.loss': 0.3 } },
     menu: 'protocol',

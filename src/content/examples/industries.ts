@@ -52,6 +52,7 @@ export const industryExamples: Example[] = defineExamples([
     },
     suggestion: 'raise Agents (the clinicians) to 12.',
     action: { set: { agents: 12 } },
+    labels: { 'environment.wait-2': 'Emergency wait' },
     sliderRanges: { agents: [6, 12], 'environment.perHour': [5, 25], 'environment.readers': [1, 3] },
     slidersReplayFrom: 0,
     hasRealAlternatives: true,
@@ -69,6 +70,7 @@ export const industryExamples: Example[] = defineExamples([
       panel: 'Waiting room',
       // The waits at urgency levels 2 (emergency) and 4 (less urgent).
       charts: ['environment.wait-2', 'environment.wait-4'],
+      agentValue: 'readings',
       controls: ['agents', 'environment.perHour', 'environment.readers', 'environment.order'],
       scaling: { measure: 'environment.wait-2', from: 6, to: 12, steps: 7, spacing: 'linear', axes: 'log-y' },
       pace: 240,
@@ -89,6 +91,7 @@ export const industryExamples: Example[] = defineExamples([
     summary:
       'With too few reviewers to check every payment, taking the largest expected loss first saves money.',
     answer: {
+      source: 'point',
       state: contrast(
         'environment.losses',
         { behind: 'Highest expected loss first', ahead: 'Oldest first' },
@@ -110,7 +113,9 @@ export const industryExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       charts: ['environment.losses'],
+      agentValue: 'reviews',
       controls: ['agents', 'environment.rate', 'environment.reviewSeconds', 'environment.order'],
+      scaling: { measure: 'environment.losses' },
       pace: 2,
       duration: 600,
       start: 300,
@@ -154,6 +159,7 @@ export const industryExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       charts: ['environment.bad-views', 'environment.removed-bad'],
+      agentValue: 'reviews',
       controls: ['agents', 'environment.badShare', 'environment.reviewSeconds', 'environment.cautious'],
       pace: 4,
       fastForward: [0, 192],

@@ -94,7 +94,11 @@ export const learningExamples: Example[] = defineExamples([
     answer: {
       seeds: 3,
       state(...runs) {
-        const [qmix, vdn, iql] = runs.map((run) => run.text('environment.optimalPairs'));
+        const best = 'environment.optimalPairs';
+        const [qmix, vdn, iql] = runs.map((run) => run.text(best));
+        const [joint, ...others] = runs;
+        if (joint.value(best) > 0 && others.every((run) => run.value(best) === 0) && !joint.hasOtherSettings)
+          return `Only the learner that values both moves together (QMIX) finds the best one, in ${qmix} of the pairs.`;
         return `${qmix} of the pairs find the best move with QMIX, ${vdn} with VDN and ${iql} with IQL.`;
       },
     },
@@ -130,10 +134,11 @@ export const learningExamples: Example[] = defineExamples([
       panel: 'Choice of game',
       charts: ['environment.optimalPairs'],
       xAxis: 'learner.rounds',
+      agentValue: 'value',
       controls: ['agents', 'learner.alpha', 'learner.epsilon', 'learner.gamma'],
       scaling: { seeds: 3, tile: false },
       pace: 8,
-      fastForward: [0, 240],
+      start: 240,
       duration: 400,
     },
   },
@@ -188,7 +193,7 @@ export const learningExamples: Example[] = defineExamples([
     label: 'Uneven data',
     pinned: { 'Even data': { own: ['environment.split'], environment: { ...clientData, split: 'alike' } } },
     winner: 'Even data',
-    summaryView: {},
+    summaryView: { opens: true },
     view: {
       main: 'network',
       panel: 'Accuracy by class',

@@ -81,6 +81,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       panel: 'Learned route',
       charts: ['environment.fallRate', 'environment.meanReturn'],
       xAxis: 'learner.rounds',
+      agentValue: 'value',
       controls: ['agents', 'learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: {
         measure: 'mean-return',
@@ -153,6 +154,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       panel: 'Agents on each arm',
       charts: ['environment.optimal', 'environment.regret'],
       xAxis: 'learner.rounds',
+      agentValue: 'regret',
       controls: ['agents', 'learner.epsilon', 'environment.change'],
       scaling: { against: 'learner.rounds', from: 250, to: 4000, steps: 5, spacing: 'log', seeds: 4 },
       pace: 0.5,
@@ -212,6 +214,7 @@ export const classicLearningExamples: Example[] = defineExamples([
       main: 'environment',
       charts: ['learner.cooperation', 'learner.defectors'],
       xAxis: 'learner.rounds',
+      agentValue: 'value',
       controls: ['agents', 'environment.matchRounds', 'learner.titForTat', 'learner.mistakes'],
       scaling: {
         against: 'learner.mistakes',
@@ -262,7 +265,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     },
     label: 'Sharing sightings',
     pinned: { 'No communication': { own: ['learner.shares'], learner: hunting } },
-    summaryView: { panel: 'A typical hunt' },
+    summaryView: { panel: 'A typical hunt', opens: true },
     view: {
       main: 'environment',
       panel: 'Pursuit',

@@ -120,6 +120,7 @@ export const majorityVoteExamples: Example[] = defineExamples([
       panel: 'Votes',
       scaling: { measure: 'success', axes: 'linear', seeds: 48 },
       charts: [RIGHT],
+      agentValue: 'lastResult=1',
       controls: ['agents', CORRELATION, DIFFICULTY],
       pace: 6,
       duration: 1200,

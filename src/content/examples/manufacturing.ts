@@ -130,6 +130,7 @@ export const manufacturingExamples = defineExamples([
       main: 'environment',
       panel: 'Schedule',
       charts: [DELAY],
+      agentValue: 'busy',
       controls: [BETWEEN_BREAKDOWNS, 'agents', 'environment.jobs'],
       scaling: { measure: DELAY, seeds: 24, axes: 'linear' },
       pace: 450,

@@ -66,7 +66,7 @@ export const replicationExamples: Example[] = defineExamples([
       },
     },
     winner: 'Write to 3, read from 3',
-    summaryView: {},
+    summaryView: { opens: true },
     view: {
       main: 'network',
       panel: 'Quorums',

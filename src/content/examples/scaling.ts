@@ -107,6 +107,7 @@ export const scalingExamples: Example[] = defineExamples([
       panel: 'Workers',
       scaling: { breakdown: 'none' },
       charts: ['environment.throughput'],
+      agentValue: 'lock=3',
       controls: ['agents', 'architecture.lockShare', 'architecture.coherency'],
       window: 0,
       start: 3,

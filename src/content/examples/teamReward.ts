@@ -117,6 +117,7 @@ export const teamRewardExamples = defineExamples([
       charts: [BEST],
       xAxis: 'learner.rounds',
       scaling: { measure: MEASURE, against: 'agents', axes: 'linear', seeds: 24 },
+      agentValue: 'regret',
       controls: ['agents', TEAM_SHARE, NOISE],
       colour: 'choice',
       window: 0.5,

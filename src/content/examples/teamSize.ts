@@ -30,8 +30,8 @@ export const teamSizeExamples: Example[] = defineExamples([
       'Simulated LLMs share one token budget. A task has 12 steps of one second each, and a deadline.',
     summary: 'A few agents beat the deadline. Beyond that, peers spend the budget on each other’s messages.',
     answer: { word: wordSize, metrics: [OUT_OF_TOKENS] },
-    suggestion: 'raise Agents to 24.',
-    action: { set: { agents: 24 } },
+    suggestion: 'lower Agents to 8.',
+    action: { set: { agents: 8 } },
     labels: { [DEADLINE]: 'Deadline', [CORRECT]: 'Steps correct' },
     runNotes: {
       Decentralized: 'peers share the work and message each other',
@@ -48,7 +48,7 @@ export const teamSizeExamples: Example[] = defineExamples([
     hasRealAlternatives: true,
     keywords: 'team size, coordination overhead, token budget, deadline, orchestrator',
     scenario: {
-      agents: 6,
+      agents: 24,
       network: teamNetwork,
       population: { id: 'alike', skill: 0.6, memory: 24 },
       environment: {
@@ -73,6 +73,7 @@ export const teamSizeExamples: Example[] = defineExamples([
         architecture: { id: 'single', ...effort, tries: 'all' },
       },
     },
+    winner: 'Centralized',
     view: {
       main: 'stage',
       charts: [CORRECT, 'environment.tokens'],

@@ -24,6 +24,14 @@ const flood: Scenario = {
   environment: { id: 'facts', meanSeconds: 3 },
 };
 
+it.each(examples.filter(({ document }) => document.view.agentValue))(
+  '$id opens on a value that its agents have',
+  ({ document: { scenario, view } }) => {
+    const values = listAgentValues(drive(scenario).data.recording.channels);
+    expect(values.map(({ id }) => id)).toContain(view.agentValue);
+  },
+);
+
 describe('the kernel’s count of messages received', () => {
   it.each([
     ['single messages', gossip, 20],

@@ -90,12 +90,16 @@ it.each(['network', 'environment'] as const)('a comparison keeps its panel on ch
   expect({ ...document.view, ...viewForChoice(choice, [], document, viewNames) }.panel).toBe('Who knows');
 });
 
-it('an example with a summary opens on Live, and switches both ways', () => {
+it('an example with a summary opens on one of its pictures, and switches both ways', () => {
   const summarized = examples.filter(({ document }) => document.display?.pictures);
   expect(summarized.length).toBeGreaterThan(0);
   for (const { id, document } of summarized) {
     let { view } = document;
-    for (const expected of ['Live', 'Summary', 'Live']) {
+    const opensOnSummary = ['pbft', 'partition', 'paxos-duel', 'quorums', 'fedavg', 'predator-prey'].includes(
+      id,
+    );
+    const [first, second] = opensOnSummary ? ['Summary', 'Live'] : ['Live', 'Summary'];
+    for (const expected of [first, second, first]) {
       const pictures = listExamplePictures([], { ...document, view }, viewNames);
       expect(
         pictures.filter(({ isShown }) => isShown),

@@ -36,10 +36,10 @@ test('a measure from Scaling gets its headline in Run, with Undo and Restore', a
 
 test('after a partition, the headline is about the run on screen', async ({ playground, page }) => {
   await playground.openExample('scale-free-gossip');
-  await expect(headlineOf(page)).toContainText('reaches half of 200 agents');
+  await expect(headlineOf(page)).toContainText('reaches all 200 agents');
   await playground.click('Partition the network');
   await expect(headlineOf(page)).toContainText('this run');
-  await expect(headlineOf(page)).not.toContainText(/99%|had you not/);
+  await expect(headlineOf(page)).not.toContainText(/all 200|had you not/);
 });
 
 test('Try plays the crash again while the leader has no successor', async ({ playground, page }) => {

@@ -33,14 +33,14 @@ const MAX_CLINICIANS = 32;
 const LEVEL_SIZES = [6, 5, 4, 3, 2];
 const FULL_SIZE = 34;
 
-const HIGH: SceneStyle = { label: 'Emergency or worse', colour: 'purple' };
+const HIGH: SceneStyle = { label: 'Emergency or worse', colour: 'ochre' };
 const LOW: SceneStyle = { label: 'Other patients', colour: 'grey' };
 /** Indexes into `ACUITY_NAMES`. */
 const EMERGENCY = 1;
 const LESS_URGENT = 3;
 
 const MEAN_WAITS: SceneTotals = {
-  label: 'Mean wait of those seen',
+  label: 'Mean wait so far in this run',
   minScale: 30,
   bars: [
     [{ label: 'Emergency', colour: HIGH.colour, metric: 'environment.wait-2' }],
