@@ -23,8 +23,12 @@ const steps = builtInLessons
     })),
   );
 
-/** Follows a link without loading the app again. */
-const goTo = (page: Page, link: string) => page.evaluate((hash) => location.assign(`#${hash}`), link);
+/** Goes to a link as a lesson's own buttons do: the app is not loaded again, and does not ask whether to continue. */
+const goTo = (page: Page, link: string) =>
+  page.evaluate((hash) => {
+    history.pushState({ isInLesson: true }, '', `#${hash}`);
+    dispatchEvent(new HashChangeEvent('hashchange'));
+  }, link);
 
 /** Takes a step to its result, and calls `inspect` in each state that has a picture. */
 async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<void>): Promise<void> {
@@ -92,7 +96,6 @@ async function walk(
   }
 }
 
-// A presentation starts without the reader's answers, so only a walk of its own reaches the slides that show them.
 // A lesson's second walk follows its first at once, and so finds its curves measured and its code compiled.
 test('lesson steps play through on a laptop and a phone, and as slides', async ({ app, lab, page }) => {
   const sample = sampled(steps, ({ link }) => link, 16, 'lesson');
@@ -107,6 +110,7 @@ test('lesson steps play through on a laptop and a phone, and as slides', async (
       });
       if (page.viewportSize()?.width === PHONE.width) await switchScreen(page);
       await app.press('Present');
+      if (walked.some(({ step }) => step.prediction ?? step.challenge)) await app.press('Start afresh');
       await walk(app, walked, (link) => expectSlide(page, link));
       await app.stopPresenting();
     });
