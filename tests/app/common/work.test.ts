@@ -175,7 +175,44 @@ it('adopts a former record once, and keeps both if an earlier release writes it 
   expect(await sourcesAfter('written again')).toEqual(['old', 'written again']);
 });
 
+it('does not bring back what a tab of release 0.15 has erased', async () => {
+  (await load()).work.save('a', draft('first'));
+  localStorage.removeItem(KEY);
+  window.dispatchEvent(Object.assign(new Event('storage'), { key: KEY }));
+  expect((await load()).rows()).toEqual([]);
+});
+
+async function loadLearners() {
+  const page = await load();
+  const learners = await import('../../../src/app/lessons/store/storedProgress.ts');
+  const actions = await import('../../../src/app/shell/work/store/actions.ts');
+  const opened = { id: 'raft', progressKey: 'raft', lesson: { title: 'Raft', steps: [] } };
+  const answer = (name: string) => learners.updateProgress(opened, () => ({ name, answers: { 1: 0 } }));
+  return { ...page, ...learners, ...actions, answer };
+}
+
+it('opens the answers of the learner whose row was clicked', async () => {
+  const { answer, switchLearner, selectItem, progressWork, currentProgress } = await loadLearners();
+  answer('Student 1');
+  switchLearner('raft');
+  answer('Student 2');
+  selectItem(progressWork.list().find(({ title }) => title === 'Raft, Student 1')!.item);
+  expect(currentProgress('raft').name).toBe('Student 1');
+});
+
 describe('after a crash', () => {
+  it('answers from a first visit are kept beside those that were given since', async () => {
+    (await loadLearners()).answer('Student 1');
+    clearLocalStorage();
+    const now = vi.spyOn(Date, 'now').mockReturnValue(Date.now() + 1000);
+    const { answer, adoptStrays, listLearners, currentProgress } = await loadLearners();
+    answer('Student 2');
+    now.mockRestore();
+    await adoptStrays();
+    expect(listLearners('raft').map(([, { name }]) => name)).toEqual(['Student 2', 'Student 1']);
+    expect(currentProgress('raft').name).toBe('Student 2');
+  });
+
   it.each(['small', large])('the backup wins over an older or missing item', async (source) => {
     const { work } = await load();
     work.save('a', draft('first'));
@@ -297,6 +334,93 @@ describe('the file of Download all', () => {
       'raft.2',
       'exercise-raft.2-1',
     ]);
+  });
+
+  const fileOf = (...items: object[]) =>
+    JSON.stringify({
+      format: 'murmuration-work',
+      version: 1,
+      items: items.map((item) => ({ title: '', updatedAt: 1, revision: 1, ...item })),
+    });
+  const learner = (name: string, header = {}) => ({
+    kind: 'progress',
+    id: 'raft',
+    body: { step: 0, answers: { 1: 0 }, solved: {}, name },
+    ...header,
+  });
+
+  it('keeps apart two learners who began in release 0.14', async () => {
+    const { open, itemStore } = await loadWithArchive();
+    const theirs = fileOf(learner('Student 2', { writtenAt: Date.now() + 1000 }));
+    for (const text of [fileOf(learner('Student 1')), theirs, theirs]) await open(text);
+    expect([...itemStore.getState().values()]).toMatchObject([
+      { body: { name: 'Student 1' } },
+      { body: { name: 'Student 2' } },
+    ]);
+  });
+
+  it('continues a learner who comes back from a shared computer', async () => {
+    const { open, findItem } = await loadWithArchive();
+    await open(fileOf(learner('At home', { createdAt: 2 })));
+    await open(fileOf(learner('In the lab', { id: 'raft.2', createdAt: 2, revision: 2 })));
+    expect(findItem('progress', 'raft')).toMatchObject({ body: { name: 'In the lab' } });
+    expect(findItem('progress', 'raft.2')).toBeUndefined();
+  });
+
+  it('does not give a learner the code that another has only typed', async () => {
+    const { open, sourceOf } = await loadWithArchive();
+    const exercise = (createdAt: number, source: string) => ({
+      kind: 'program',
+      id: 'exercise-raft-1',
+      createdAt,
+      body: draft(source),
+    });
+    await open(fileOf(learner('', { createdAt: 1, tag: 'minor' }), exercise(1, 'mine')));
+    await open(fileOf(learner('Student 2', { createdAt: 2 }), exercise(2, 'theirs')));
+    expect(['exercise-raft-1', 'exercise-raft.2-1'].map(sourceOf)).toEqual(['mine', 'theirs']);
+  });
+
+  it('keeps a program’s replaced scenario, with the program under Deleted', async () => {
+    const { open, rows, findItem } = await loadWithArchive();
+    const program = { kind: 'program', id: 'a', body: draft('code') };
+    for (const revision of [1, 2])
+      await open(fileOf(program, { kind: 'scenario', id: 'a', revision, body: { scenario: { revision } } }));
+    const scenarios = rows().map(({ item }) => [
+      Boolean(item.deletedAt),
+      findItem('scenario', item.id)?.body,
+    ]);
+    expect(scenarios).toEqual([
+      [false, { scenario: { revision: 2 } }],
+      [true, { scenario: { revision: 1 } }],
+    ]);
+  });
+
+  it.each([{ deletedAt: 5 }, { body: null }])(
+    'takes nothing away with an item that has %o',
+    async (change) => {
+      const { work, open, rows, sourceOf } = await loadWithArchive();
+      work.save('a', draft('mine'));
+      await open(fileOf({ ...rows()[0].item, writtenAt: Date.now() + 1000, ...change }));
+      expect(sourceOf('a')).toBe('mine');
+    },
+  );
+
+  it('repairs an item whose body the browser has lost', async () => {
+    const { work, pack } = await loadWithArchive();
+    work.save('a', draft(large));
+    const text = await pack();
+    await settle();
+    database.clear();
+    const { open, sourceOf, rows } = await loadWithArchive();
+    await open(text);
+    expect([sourceOf('a'), rows().length]).toEqual([large, 1]);
+  });
+
+  it('lists an item as damaged if its row cannot be made', async () => {
+    const { open, itemStore } = await loadWithArchive();
+    const { listWork } = await import('../../../src/app/shell/work/store/rows.ts');
+    await open(fileOf(learner('', { body: { step: 0, answers: {}, solved: {}, opened: {} } })));
+    expect(listWork(itemStore.getState())).toMatchObject([{ isDamaged: true }]);
   });
 
   it.each([

@@ -11,7 +11,14 @@ import { itemStore, keyOf, unsavedStore } from '../../common/store/work/items.ts
 import { errorText } from '../../../engine/contract/values.ts';
 import { chooseFile } from '../../common/chooseFile.ts';
 import { openInPlayground, openOwnFiles, readOwnFormat } from '../../common/store/handover.ts';
-import { adoptStrays, canDuplicate, downloadAll, duplicateItem, renameItem } from './store/actions.ts';
+import {
+  adoptStrays,
+  canDuplicate,
+  downloadAll,
+  duplicateItem,
+  renameItem,
+  selectItem,
+} from './store/actions.ts';
 import { describeRow, listWork, matchesQuery } from './store/rows.ts';
 import './work.css';
 
@@ -28,6 +35,7 @@ function Name({ row: { title, link, item } }: { row: WorkRow }): ReactNode {
     <a
       href={`#${link}`}
       onClick={(event) => {
+        selectItem(item);
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;
         // The browser would ignore a link to the present address.
         event.preventDefault();
@@ -220,7 +228,7 @@ export function YourWork(): ReactNode {
     <div className="work">
       <p className="muted">
         {all.length === 0 && 'Nothing yet. '}Your scenarios, programs, lessons and answers are saved as you
-        go, in this browser only. Download them to keep a copy or to take them elsewhere.
+        go, in this browser only. Download all keeps a copy, which another browser can open.
       </p>
       <Transfer hasItems={all.length > 0} />
       {all.length >= MIN_FILTERED_ROWS && (

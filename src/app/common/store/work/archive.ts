@@ -5,18 +5,15 @@ import { readFileText } from '../../../../input/decode.ts';
 import { openYourWork } from '../dialogs.ts';
 import { showNotice } from '../notices.ts';
 import {
-  EXERCISE_PREFIX,
-  findItem,
   isBookmark,
-  isNewer,
   isPartOfProgram,
   kinds,
-  newWorkId,
   parseObject,
   readBody,
   type WorkItem,
   writeItems,
 } from './items.ts';
+import { mergeItems } from './merge.ts';
 
 const FORMAT = 'murmuration-work';
 const VERSION = 1;
@@ -77,46 +74,18 @@ function parseItems(fileName: string, text: string): WorkItem[] {
     throw new RangeError(
       `${fileName}: item ${invalid + 1} is damaged; expected its kind, id, title and times`,
     );
-  return items.map((item: WorkItem) => ({ ...item, bodyKey: undefined, unreadable: undefined }));
-}
-
-/**
- * A learner's id comes from the lesson, so another browser has the same one for someone else. Such an item gets another
- * id, which is the same each time that the file is opened, and a learner's exercises follow it.
- */
-function withOwnIds(items: readonly WorkItem[]): WorkItem[] {
-  const isTaken = ({ kind, id, createdAt }: WorkItem): boolean => {
-    const present = findItem(kind, id);
-    return present !== undefined && !isBookmark(present) && present.createdAt !== createdAt;
-  };
-  const otherId = ({ id, createdAt = 0 }: WorkItem): string => `${id}.${createdAt.toString(36)}`;
-  const moved = items.filter((item) => item.kind === 'progress' && isTaken(item));
-  return items.map((item) => {
-    const learner = moved.find(({ id }) => item.id.startsWith(`${EXERCISE_PREFIX}${id}-`));
-    if (learner)
-      return {
-        ...item,
-        id: EXERCISE_PREFIX + otherId(learner) + item.id.slice((EXERCISE_PREFIX + learner.id).length),
-      };
-    return isTaken(item) ? { ...item, id: otherId(item) } : item;
-  });
+  return items.map((item: WorkItem) => ({
+    ...item,
+    body: item.body ?? null,
+    bodyKey: undefined,
+    unreadable: undefined,
+  }));
 }
 
 /** Adds the file's items to Your work, and shows the list. An older version that one replaces goes to Deleted. */
 export async function openArchive(file: File): Promise<void> {
-  const items = withOwnIds(parseItems(file.name, await readFileText(file, MAX_BYTES)));
-  const added: WorkItem[] = [];
-  const replaced: WorkItem[] = [];
-  for (const item of items) {
-    const present = findItem(item.kind, item.id);
-    if (!present || (isBookmark(present) && !isBookmark(item)))
-      added.push({ ...item, bodyKey: present?.bodyKey });
-    else if (isNewer(item, present)) {
-      const isKept = item.revision > present.revision && !isBookmark(present) && !isPartOfProgram(present);
-      if (isKept) replaced.push({ ...present, id: newWorkId(), deletedAt: Date.now() });
-      added.push({ ...item, bodyKey: isKept ? undefined : present.bodyKey });
-    }
-  }
+  const items = parseItems(file.name, await readFileText(file, MAX_BYTES));
+  const { added, replaced } = await mergeItems(items);
   void writeItems([...replaced, ...added]);
   const countRows = (all: WorkItem[]): number =>
     all.filter((one) => !isBookmark(one) && !isPartOfProgram(one)).length;

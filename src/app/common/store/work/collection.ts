@@ -105,7 +105,15 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
   });
 
   function describe(item: WorkItem): WorkRow {
-    const body = isBody(item.body) ? item.body : undefined;
+    try {
+      return toRow(item, isBody(item.body) ? item.body : undefined);
+    } catch {
+      // `isValid` checks only the outline of a body, and one bad row must not take the list with it.
+      return toRow(item, undefined);
+    }
+  }
+
+  function toRow(item: WorkItem, body: T | undefined): WorkRow {
     const isDamaged = body === undefined && !isStoredApart(item);
     // A record of an earlier release has no title of its own.
     const { title, detail, tag } = item.title || !body ? item : rules.summarize(body, item.id);

@@ -61,10 +61,14 @@ async function readBackups(backupKeys: string[]): Promise<Backup[]> {
 export const readOwnBackups = async (): Promise<Backup[]> =>
   storage.isNew ? [] : readBackups(await listKeys(ownPrefix));
 
-/** Hands over the backups of an id that localStorage has lost, and deletes them if `adopt` has stored them. */
+/** Hands over the backups of each id that localStorage has lost, and deletes them if `adopt` has stored them. */
 export async function takeStrayBackups(adopt: (backups: Backup[]) => Promise<boolean>): Promise<void> {
   const strayKeys = (await listKeys(BACKUP_PREFIX)).filter((key) => !key.startsWith(ownPrefix));
-  if (strayKeys.length > 0 && (await adopt(await readBackups(strayKeys)))) await delMany(strayKeys);
+  const idOf = (key: string): string => key.split(' ')[1];
+  for (const id of new Set(strayKeys.map(idOf))) {
+    const backupKeys = strayKeys.filter((key) => idOf(key) === id);
+    if (await adopt(await readBackups(backupKeys))) await delMany(backupKeys);
+  }
 }
 
 /** Stores an item's text, and in the same transaction a body that the text refers to. Resolves to whether it did. */

@@ -223,20 +223,23 @@ function followOtherTab(key: string): void {
     setUnsaved(key, undefined);
   }
   if (pendingKeys.has(key)) return;
-  if (!item) forgetItem(key);
-  else if (awaitsBody(item)) loadBody(item).catch(reportUnread);
+  if (!item) {
+    forgetItem(key);
+    // A tab of release 0.15 knows of no backup, which would bring the erased item back.
+    eraseBackup(key).catch(() => null);
+  } else if (awaitsBody(item)) loadBody(item).catch(reportUnread);
   else setItems([item]);
 }
 
-/** Brings back what a crash has kept from localStorage. Resolves to whether that is stored again. */
-export function restoreBackups(backups: readonly Backup[]): Promise<boolean> {
-  const newer = new Map<string, WorkItem>();
-  for (const [key, text] of backups) {
-    const [backup, item] = [parseItem(key, text), newer.get(key) ?? itemStore.getState().get(key)];
-    if (!backup || backup.unreadable !== undefined || item?.unreadable !== undefined) continue;
-    if (!item || isNewer(backup, item)) newer.set(key, backup);
-  }
-  return writeItems([...newer.values()]);
+export const parseBackups = (backups: readonly Backup[]): WorkItem[] =>
+  backups
+    .flatMap(([key, text]) => parseItem(key, text) ?? [])
+    .filter(({ unreadable }) => unreadable === undefined);
+
+/** Whether a crash has kept the backup's version from localStorage. */
+function isMissed(backup: WorkItem): boolean {
+  const item = findItem(backup.kind, backup.id);
+  return !item || (item.unreadable === undefined && isNewer(backup, item));
 }
 
 const stored = listStoredKeys().flatMap((key) => readItem(key) ?? []);
@@ -245,7 +248,7 @@ window.addEventListener('storage', ({ key }) => followOtherTab(key ?? ''));
 
 /** Resolves once every item is known, and every program, lesson and progress has its body, or else the page has said so. */
 export const bodiesLoaded = readOwnBackups()
-  .then(restoreBackups)
+  .then((backups) => writeItems(parseBackups(backups).filter(isMissed)))
   .then(() => loadBodies())
   .catch((error: unknown) => {
     // A visitor without stored work, as in a frame that may store nothing, has nothing to miss.

@@ -4,22 +4,27 @@ import { packItems } from '../../../common/store/work/archive.ts';
 import type { WorkRow } from '../../../common/store/work/collection.ts';
 import { listKeys, readValues, takeStrayBackups } from '../../../common/store/work/database.ts';
 import {
-  findItem,
   itemStore,
   loadBodies,
-  newWorkId,
+  parseBackups,
   PREFIX,
-  readBody,
-  restoreBackups,
   type WorkItem,
   writeItem,
   writeItems,
 } from '../../../common/store/work/items.ts';
+import { copyItem, mergeItems } from '../../../common/store/work/merge.ts';
 import { createDraft, findDraft, saveDraft } from '../../../lessons/store/drafts.ts';
+import { progressWork, switchLearner } from '../../../lessons/store/storedProgress.ts';
 import { adoptFormerScenarios } from '../../../playground/store/scenarioWork.ts';
 import { collections } from './rows.ts';
 
 const findLesson = ({ kind, id }: WorkItem) => (kind === 'lesson' ? findDraft(id)?.lesson : undefined);
+
+/** The link of a learner's progress names only the lesson, which shows its current learner. */
+export function selectItem({ kind, id }: WorkItem): void {
+  const opened = kind === 'progress' ? progressWork.store.getState().get(id)?.opened : undefined;
+  if (opened) switchLearner(opened.progressKey, id);
+}
 
 /** An empty name brings back the automatic title, which a lesson does not have. */
 export function renameItem(item: WorkItem, name: string): void {
@@ -35,11 +40,8 @@ export async function duplicateItem({ item, title }: WorkRow): Promise<void> {
   const name = `${title} (copy)`;
   const lesson = findLesson(item);
   if (lesson) return void createDraft({ ...lesson, title: name });
-  const scenario = item.kind === 'program' ? findItem('scenario', item.id) : undefined;
   const now = Date.now();
-  const fresh = { id: newWorkId(), name, createdAt: now, updatedAt: now, revision: now, bodyKey: undefined };
-  const copy = async (one: WorkItem): Promise<WorkItem> => ({ ...one, ...fresh, body: await readBody(one) });
-  await writeItems(await Promise.all([item, ...(scenario ? [scenario] : [])].map(copy)));
+  await writeItems(await copyItem(item, { name, createdAt: now, updatedAt: now, revision: now }));
 }
 
 export async function downloadAll(): Promise<void> {
@@ -49,7 +51,10 @@ export async function downloadAll(): Promise<void> {
 
 /** Lists what the database has although localStorage does not know of it, as after a crash during a first visit. */
 export async function adoptStrays(): Promise<void> {
-  await takeStrayBackups(restoreBackups);
+  await takeStrayBackups(async (backups) => {
+    const { added, replaced } = await mergeItems(parseBackups(backups));
+    return writeItems([...replaced, ...added]);
+  });
   await loadBodies();
   await adoptFormerScenarios();
   const isStray = (key: string): boolean =>
