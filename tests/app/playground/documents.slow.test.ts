@@ -463,6 +463,16 @@ describe('a module', () => {
     expect(controller.state.document).toMatchObject({ pinned: [], view: { compare: 'protocol' } });
   });
 
+  it('leaves Each agent open when Undo takes back an earlier change', async () => {
+    const before = controller.state.document;
+    await controller.restart({ agents: 9 });
+    const view = { eachAgent: true, agentValue: 'world.sent' };
+    controller.setView(view);
+    controller.moveInHistory('undo');
+    await controller.edit(() => {});
+    expect(controller.state.document).toMatchObject({ scenario: before.scenario, view });
+  });
+
   it('is revealed, with the switch that a parameter depends on', async () => {
     await revealModule(controller, 'network.exponential', null);
     expect(controller.state).toMatchObject({

@@ -44,6 +44,13 @@ export class EditHistory {
     if (!step) return undefined;
     announce(direction === 'undo' ? 'Undone.' : 'Redone.');
     this.store.setState(this.steps.status);
-    return step;
+    // Opening Each agent is no step, so the chart stays open.
+    const { document, work } = this.store.getState();
+    const { eachAgent, agentValue } = document.view;
+    if (!eachAgent || step.origin.work !== work) return step;
+    return {
+      ...step,
+      document: { ...step.document, view: { ...step.document.view, eachAgent, agentValue } },
+    };
   }
 }
