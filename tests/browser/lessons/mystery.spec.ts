@@ -26,6 +26,21 @@ async function selectBar(page: Page, rank: number): Promise<void> {
   await expect(page.locator('.inspector-card')).toBeVisible();
 }
 
+test('an answer in another tab is the first one here too', async ({ context, lab, page }) => {
+  await lab.open('lessons');
+  await fixSeed(page, 2);
+  await page.getByRole('link', { name: 'Find the cause', exact: true }).click();
+  await expect(page.getByText('Your first answer counts.')).toBeVisible();
+  const other = await context.newPage();
+  await other.goto(page.url());
+  await other.getByLabel('All are little better than chance').check();
+  await other.getByRole('button', { name: /^Repair/ }).click();
+  await expect(page.getByLabel('All are little better than chance')).toBeDisabled();
+  await page.getByLabel('They make the same mistakes').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  await expect(page.locator('.mystery-outcome')).toContainText('so this case earns no mark');
+});
+
 test('a student diagnoses two cases, and the lecturer gets the marks', async ({ app, lab, page }) => {
   const body = page.locator('.lesson-body');
   const figures = page.locator('.mystery-figures');
@@ -40,6 +55,8 @@ test('a student diagnoses two cases, and the lecturer gets the marks', async ({ 
     await expect(repair).toBeDisabled();
     await selectBar(page, 0);
     await selectBar(page, 1);
+    // Reading a third card does not change the answer.
+    await selectBar(page, 5);
     expect(await body.ariaSnapshot()).not.toMatch(HIDDEN);
     await repair.click();
     await expect(body).toContainText('Two experts are outvoted: Agent 2 and Agent 6');

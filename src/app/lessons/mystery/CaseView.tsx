@@ -54,7 +54,7 @@ const Figure = ({ kind, label, value }: FigureProps): ReactNode => (
 interface CaseViewProps {
   controller: PlaygroundController;
   drawn: Case;
-  /** The first answer, if it was given on an earlier visit. */
+  /** The stored first answer, which may be from an earlier visit or another tab. */
   first?: Diagnosis;
   /** Gets every answer to a graded case. */
   onAnswer?: (diagnosis: Diagnosis) => void;
@@ -76,8 +76,9 @@ export function CaseView({
   const { mystery } = drawn;
   const { sizes, causes, figure } = mystery;
   const ownSize = mystery.scenario.agents;
-  const [answers, setAnswers] = useState(first ? [first] : []);
-  const named = causes.find(({ id }) => id === answers.at(-1)?.cause);
+  const [given, setGiven] = useState<Diagnosis[]>([]);
+  const answers = first ? [first, ...given.filter(({ cause }) => cause !== first.cause)] : given;
+  const named = causes.find(({ id }) => id === (given.at(-1) ?? first)?.cause);
   const isRevealed = named === drawn.cause;
   const [isRepaired, setRepaired] = useState(isRevealed);
   const [size, setSize] = useState(ownSize);
@@ -103,7 +104,7 @@ export function CaseView({
   }
   function repair(diagnosis: Diagnosis): void {
     onAnswer?.(diagnosis);
-    setAnswers([...answers, diagnosis]);
+    setGiven([...given, diagnosis]);
     switchRepair(true);
     controller.select(null);
   }

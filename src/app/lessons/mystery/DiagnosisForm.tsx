@@ -31,15 +31,13 @@ export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: Diagnos
     accused[slot] < names.length ? accused[slot] : NOBODY,
   );
 
-  // A click fills the first empty place, or else replaces the agent that was named first.
+  // A click only fills an empty place, because it also opens a card, and reading one must not change the answer.
   const clicked = selection?.kind === 'agent' ? selection.agent : NOBODY;
   const [lastClicked, setLastClicked] = useState(clicked);
   if (clicked !== lastClicked) {
     setLastClicked(clicked);
-    if (count > 0 && clicked !== NOBODY && !slots.includes(clicked))
-      setAccused(
-        slots.includes(NOBODY) ? slots.with(slots.indexOf(NOBODY), clicked) : [...slots.slice(1), clicked],
-      );
+    if (slots.includes(NOBODY) && !slots.includes(clicked))
+      setAccused(slots.with(slots.indexOf(NOBODY), clicked));
   }
 
   const optionsOf = (slot: number) => [
