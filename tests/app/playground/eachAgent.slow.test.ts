@@ -6,9 +6,10 @@ import {
   readMeans,
   readMessageRates,
 } from '../../../src/app/playground/charts/store/agentMeans.ts';
-import { listAgentValues } from '../../../src/app/playground/charts/store/agentValues.ts';
+import { type ChannelValue, listAgentValues } from '../../../src/app/playground/charts/store/agentValues.ts';
 import type { LiveData } from '../../../src/app/session/liveData.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { mysteries } from '../../../src/content/mysteries/index.ts';
 import { Table } from '../../../src/engine/contract/columns.ts';
 import { degree, minHubDegree } from '../../../src/engine/contract/graph.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -106,19 +107,45 @@ describe('recent rates of messages', () => {
 
 describe('recent means of a channel', () => {
   /** Three agents at 10 s. Agent 0 goes from 2 to 6 at 8 s, agent 1 has been 2 since 1 s, and agent 2 stays 0. */
-  function recorded(hasFirstRows: boolean) {
+  function recorded(hasFirstRows: boolean, categories?: string[]) {
     const states = new Table('channel', 'agent', 'value', 'at');
     if (hasFirstRows) for (const agent of [0, 1]) states.add(0, agent, 2, 1);
     states.add(1, 0, 99, 7);
     states.add(0, 0, 6, 8);
-    const recording = { channels: [{ id: 'queue' }, { id: 'other' }], states: states.take() };
+    const channels = [{ id: 'queue', categories }, { id: 'other' }];
+    const recording = { channels, states: states.take(), alive: { count: 0 } };
     const channelAt = () => Float32Array.of(6, 2, 0);
     return { n: 3, time: 10, recording, channelAt, hasFirstRows: () => hasFirstRows } as unknown as LiveData;
   }
 
   it('weigh each value by how long it held', () => {
     expect([...readMeans(recorded(true), { channel: 'queue' }, 2)]).toEqual([3, 2, 0]);
-    expect([...readMeans(recorded(true), { channel: 'queue', category: 2 }, 2)]).toEqual([75, 100, 0]);
+  });
+
+  it('find a category wherever a compared run lists it', () => {
+    const read = (categories?: string[]) => [
+      ...readMeans(recorded(true, categories), { channel: 'queue', category: 'Lead' }, 2),
+    ];
+    expect(read(['Idle', 'Work', 'Lead'])).toEqual([75, 100, 0]);
+    expect(read(['Lead', 'Work', 'Idle'])).toEqual([0, 0, 100]);
+    expect(read(['Idle', 'Work', 'Vote'])).toEqual([NaN, NaN, NaN]);
+    expect(read()).toEqual([NaN, NaN, NaN]);
+  });
+
+  it('count a leader as one only until it crashes', () => {
+    const scenario = mysteries.raft.scenario;
+    const before = drive(scenario);
+    before.seek(4);
+    const value = listAgentValues(before.data.recording.channels).find(({ label }) =>
+      /: leader$/i.test(label),
+    );
+    const read = (data: LiveData, from: number) => readMeans(data, value as ChannelValue, from);
+    const leader = read(before.data, 3).indexOf(100);
+    const { data, seek } = drive(scenario, [{ time: 4, do: 'crash', agent: leader }]);
+    seek(7);
+    expect([read(data, 3)[leader], read(data, 5)[leader]]).toEqual([25, 0]);
+    seek(3.5);
+    expect(read(data, 3)[leader]).toBe(100);
   });
 
   it('do not take a value whose rows were dropped for 0', () => {

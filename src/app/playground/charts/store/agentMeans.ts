@@ -7,27 +7,35 @@ import type { ChannelValue } from './agentValues.ts';
 const MIN_MESSAGES = 4;
 const SURPLUS = 1.5;
 
-const findChannel = ({ recording }: LiveData, { channel }: ChannelValue): number =>
-  recording.channels.findIndex(({ id }) => id === channel);
-
-/** A category counts as 100% while an agent is in it, so that its mean is a share of the time. */
-const toNumber = (recorded: number, { category }: ChannelValue): number =>
-  category === undefined ? recorded : 100 * Number(recorded === category);
+/** Where a run records a value, if it does. Compared runs may have other categories under the same channel's id. */
+function findSource({ recording: { channels } }: LiveData, { channel: id, category }: ChannelValue) {
+  const channel = channels.findIndex(
+    (one) => one.id === id && (category === undefined ? !one.categories : one.categories?.includes(category)),
+  );
+  if (channel < 0) return undefined;
+  const index = channels[channel].categories?.findIndex((name) => name === category);
+  // A category counts as 100% while an agent is in it, so that its mean is a share of the time.
+  const toNumber = (recorded: number): number =>
+    index === undefined ? recorded : 100 * Number(recorded === index);
+  return { channel, toNumber };
+}
 
 export function readPresentValues(data: LiveData, value: ChannelValue): Float32Array {
-  const channel = findChannel(data, value);
-  if (channel < 0) return new Float32Array(data.n).fill(NaN);
-  return data.channelAt(channel, data.time).map((recorded) => toNumber(recorded, value));
+  const source = findSource(data, value);
+  if (!source) return new Float32Array(data.n).fill(NaN);
+  return data.channelAt(source.channel, data.time).map(source.toNumber);
 }
 
 /** Each agent's mean over the time since `from` in which its value is known, or else its present value. */
 export function readMeans(data: LiveData, value: ChannelValue, from: number): Float32Array {
   const { n, time } = data;
-  const { states } = data.recording;
-  const channel = findChannel(data, value);
-  if (channel < 0) return readPresentValues(data, value);
+  const { states, alive } = data.recording;
+  const source = findSource(data, value);
+  if (!source) return readPresentValues(data, value);
+  // A crash ends an agent's state, unless its module records another one, such as "down".
+  const hasLeftState = new Uint8Array(n);
   // The table lists changes from an initial 0. Without its first rows, a value is unknown until it next changes.
-  const held = new Float64Array(n).fill(data.hasFirstRows('states') ? toNumber(0, value) : NaN);
+  const held = new Float64Array(n).fill(data.hasFirstRows('states') ? source.toNumber(0) : NaN);
   const heldSince = new Float64Array(n).fill(from);
   const integrals = new Float64Array(n);
   const knownSeconds = new Float64Array(n);
@@ -36,14 +44,25 @@ export function readMeans(data: LiveData, value: ChannelValue, from: number): Fl
     if (seconds <= 0) return;
     heldSince[agent] = until;
     if (!Number.isFinite(held[agent])) return;
-    integrals[agent] += held[agent] * seconds;
+    if (!hasLeftState[agent]) integrals[agent] += held[agent] * seconds;
     knownSeconds[agent] += seconds;
   }
-  for (let row = 0; row < states.count && states.at[row] <= time; row++) {
-    if (states.channel[row] !== channel) continue;
-    holdUntil(states.agent[row], states.at[row]);
-    held[states.agent[row]] = toNumber(states.value[row], value);
+  let change = 0;
+  function followCrashes(until: number): void {
+    if (value.category === undefined) return;
+    for (; change < alive.count && alive.at[change] <= until; change++) {
+      holdUntil(alive.agent[change], alive.at[change]);
+      hasLeftState[alive.agent[change]] = 1 - alive.up[change];
+    }
   }
+  for (let row = 0; row < states.count && states.at[row] <= time; row++) {
+    if (states.channel[row] !== source.channel) continue;
+    followCrashes(states.at[row]);
+    holdUntil(states.agent[row], states.at[row]);
+    held[states.agent[row]] = source.toNumber(states.value[row]);
+    hasLeftState[states.agent[row]] = 0;
+  }
+  followCrashes(time);
   return readPresentValues(data, value).map((present, agent) => {
     holdUntil(agent, time);
     return knownSeconds[agent] > 0 ? integrals[agent] / knownSeconds[agent] : present;

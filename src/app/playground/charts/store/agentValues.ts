@@ -10,8 +10,8 @@ interface MessageValue {
 export interface ChannelValue {
   /** The id of a channel, which is a value that a module records for each agent. */
   channel: string;
-  /** For a categorical channel: the index of the category whose share of the time is shown. */
-  category?: number;
+  /** For a categorical channel: the category whose share of the time is shown. Its index differs between modules. */
+  category?: string;
 }
 
 export type AgentValue = { id: string; label: string } & (MessageValue | ChannelValue);
@@ -23,9 +23,9 @@ const messageValues: readonly AgentValue[] = [
 
 function listChannelValues({ id, label, categories }: ChannelInfo): AgentValue[] {
   if (!categories) return [{ id, label, channel: id }];
-  return categories.map((name, category) => ({
-    id: `${id}=${category}`,
-    label: `${label}: ${name}`,
+  return categories.map((category, index) => ({
+    id: `${id}=${index}`,
+    label: `${label}: ${category}`,
     channel: id,
     category,
   }));
