@@ -115,3 +115,7 @@ export function figureStudy(
   const { metric, seconds, seeds } = figure;
   return { scenario, vary: { agents: sizes }, designs: { system: {} }, measure: [metric], seconds, seeds };
 }
+
+/** The healthy system at every size. It is the same for all cases, so its points ship with the lessons. */
+export const healthyStudy = (mystery: Mystery): Study =>
+  figureStudy(mystery, mystery.scenario, mystery.sizes);

@@ -1,9 +1,14 @@
 import { mean } from 'd3';
-import { figureStudy, scenarioOfCase, sealInside } from '../../../content/mysteries/mystery.ts';
+import { figureStudy, healthyStudy, scenarioOfCase, sealInside } from '../../../content/mysteries/mystery.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import type { StoredResult } from '../../../findings/points/measurement.ts';
+import type { ShippedCurves } from '../../../findings/points/shipped.ts';
+import shippedCurves from '../../../teaching/lessons/curves.json';
+import { resultStore } from '../../results/workers.ts';
 import { useMeasurements } from '../../views/sweep/useMeasurements.ts';
 import type { Inquiry } from './store/documents.ts';
+
+resultStore.addShipped(shippedCurves as unknown as ShippedCurves);
 
 /** A figure by the number of agents. It is NaN until all its runs have finished. */
 export type FigureAt = (agents: number) => number;
@@ -21,16 +26,12 @@ export function useFigures({ drawn, agents, repaired }: Inquiry, tried: readonly
   const { mystery } = drawn;
   const studyOf = (scenario: Scenario, sizes?: readonly number[]) =>
     figureStudy(mystery, sealInside(mystery.scenario, scenario), sizes);
-  const own = useMeasurements([
-    studyOf(scenarioOfCase(drawn), tried),
-    ...(repaired ? [studyOf(scenarioOfCase(drawn, agents, repaired))] : []),
-    figureStudy(mystery, mystery.scenario),
-  ]).results;
-  // The healthy curve waits for the figures that the question needs.
-  const [healthy] = useMeasurements(
-    [figureStudy(mystery, mystery.scenario, mystery.sizes)],
+  // The figures beside the question come first, and the chart's other dots wait for them.
+  const [shown] = useMeasurements([studyOf(scenarioOfCase(drawn, agents, repaired))], true, 'point').results;
+  const [broken, healthy] = useMeasurements(
+    [studyOf(scenarioOfCase(drawn), tried), healthyStudy(mystery)],
     true,
-    'curve',
+    'trial',
   ).results;
   const read =
     (result?: StoredResult): FigureAt =>
@@ -40,8 +41,8 @@ export function useFigures({ drawn, agents, repaired }: Inquiry, tried: readonly
     };
   return {
     healthy: read(healthy),
-    broken: read(own[0]),
-    repaired: read(repaired && own[1]),
-    error: [...own, healthy].find(({ error }) => error)?.error,
+    broken: read(broken),
+    repaired: read(repaired && shown),
+    error: [shown, broken, healthy].find(({ error }) => error)?.error,
   };
 }
