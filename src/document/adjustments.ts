@@ -16,7 +16,7 @@ export function describeAdjustments(
   after: Scenario,
   chosen: Family,
 ): string[] {
-  // Topologies and environments share no values, even under one name.
+  // A topology or an environment is a whole, whose values would only lengthen the notice.
   const bringsOwnValues = isListFamily(chosen) || chosen === 'topology' || chosen === 'environment';
   const changes = scenarioDifferences(catalog, after, before)
     .filter(({ path }) => (bringsOwnValues ? !path.startsWith(chosen) : path !== chosen))

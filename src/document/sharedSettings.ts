@@ -86,10 +86,9 @@ function findGivenValue(
   part: PartDescription,
   key: string,
 ): Value | undefined {
-  const source = sources.find(({ family, description: { id, params } }) => {
+  const source = sources.find(({ family, description: { params } }) => {
     if (!Object.hasOwn(params, key) || params[key].role) return false;
-    // A degree or a probability means something else in each topology, whereas networks only word their latency differently.
-    if (family === 'topology') return id === part.id;
+    // All networks have the same settings, although one words its latency differently.
     return family === 'network' || params[key].label === part.params[key].label;
   });
   return source?.choice[key];

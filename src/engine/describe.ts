@@ -21,7 +21,7 @@ export const describe = (): FamilyDescription[] =>
     parts: [...catalog[section.family].values()].map(describeModule),
   }));
 
-function describeModule(entry: Entry): PartDescription {
+export function describeModule(entry: Entry): PartDescription {
   const { id, label, summary, words = '', params, profile, demo, listing } = entry;
   // Topologies and networks are entries without these fields, and only faults have a timing.
   const module = entry as Partial<Module>;

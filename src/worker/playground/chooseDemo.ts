@@ -39,7 +39,7 @@ export interface DemoRequest {
   presets: readonly Scenario[];
   /** The user's settings that are already part of the presets. */
   chosen: readonly string[];
-  /** True if the user has kept a run, which another setting would make unfair, or has drawn on the scenario's map. */
+  /** True if the user has kept a run, which another setting would make unfair, or has drawn a map or a picture. */
   keepsScenario: boolean;
 }
 
@@ -120,8 +120,15 @@ function carryModule(
   // The user's values then go to whichever module the draft has, as far as that has the same parameters.
   const target = draft[family];
   if (target?.id === own.id) draft[family] = { ...target, ...own };
-  else if (target && family !== 'environment')
-    draft[family] = { ...target, ...replaceChoice(family, target.id, own) };
+  else if (target && family !== 'environment') {
+    // A parameter with a role also passes on its default, which must not replace the demo's value.
+    const defaults = replaceChoice(family, target.id, { id: own.id });
+    const carried = Object.entries(replaceChoice(family, target.id, own));
+    draft[family] = {
+      ...target,
+      ...Object.fromEntries(carried.filter(([key, value]) => value !== defaults[key])),
+    };
+  }
 }
 
 /** Carries over the user's modules of the families that have a list of modules, such as faults. */

@@ -9,6 +9,7 @@ import { readSchedule } from '../../../src/app/playground/playback/schedule/stor
 import { describeOtherTargets, withAliases } from '../../../src/app/playground/store/aliases.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
+import { keepRun } from '../../../src/app/playground/store/views.ts';
 import { listFailedCommands, readFailures } from '../../../src/app/session/failedCommands.ts';
 import { partitionFrom, withAgentName } from '../../../src/app/session/genericCommands.ts';
 import { stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
@@ -256,6 +257,24 @@ describe('the reader of a link', () => {
 });
 
 describe('learners that share', () => {
+  it.each([showModule, combineModule])('go on sharing in the new module’s way: %o', async (choose) => {
+    const controller = await openExample('shared-q-learning');
+    keepRun(controller);
+    await choose(controller, 'learner', 'sarsa');
+    const { document, report } = controller.state;
+    expect(document.scenario.learner).toMatchObject({ id: 'sarsa', shares: 'policy', alpha: 0.5 });
+    expect(document.pinned.at(-1)?.scenario.learner).toMatchObject({ id: 'q-learning', shares: 'episode' });
+    expect(report?.lines).toEqual(['Adjusted to fit your choice. Sharing = Policies.']);
+  });
+
+  it('start to share by a setting where the old module shared by itself', async () => {
+    const controller = await openExample('shared-learning');
+    await combineModule(controller, 'learner', 'epsilon-greedy');
+    await controller.clock.seek(5);
+    expect(controller.state.report?.lines).toEqual(['Adjusted to fit your choice. Sharing = Transitions.']);
+    expect(dataOf(controller).metricAt('world.sent', 5)).toBeGreaterThan(0);
+  });
+
   it('get a notice if the new module cannot share', async () => {
     const controller = await openExample('shared-learning');
     await combineModule(controller, 'learner', 'reinforce');
