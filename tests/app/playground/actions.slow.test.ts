@@ -7,6 +7,7 @@ import { restoreExample } from '../../../src/app/playground/frame/store/restore.
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import { readSchedule } from '../../../src/app/playground/playback/schedule/store/items.ts';
 import { describeOtherTargets, withAliases } from '../../../src/app/playground/store/aliases.ts';
+import { toggleRow } from '../../../src/app/playground/store/comparing.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { tryAction } from '../../../src/app/playground/store/tryAction.ts';
 import { keepRun } from '../../../src/app/playground/store/views.ts';
@@ -292,4 +293,11 @@ it('names a design that another module leaves with nothing to compare', async ()
   expect(controller.state.report?.lines.join()).toContain(
     `“${runLabels(catalog, document)[1]}” can no longer`,
   );
+});
+
+it('refuses a tick in Compare that has waited for another module, which lacks its setting', async () => {
+  const controller = await openExample('quorums');
+  void combineModule(controller, 'protocol', 'crdt');
+  await expect(toggleRow(controller, { path: 'protocol.ask' }, 'all')).rejects.toThrow('no longer has');
+  expect(controller.state.document.comparison).toBeUndefined();
 });
