@@ -174,3 +174,14 @@ test('a refused storage goes unmentioned until a reader has answered', async ({ 
   await guess.click();
   await expect(notice).toHaveCount(1);
 });
+
+test('a row of progress opens its own learner’s answers', async ({ playground: app }) => {
+  const [kind] = kinds.filter(({ name }) => name === 'progress in a lesson');
+  await begin(app, kind);
+  await openFromList(app, kind.row);
+  await app.button('Start afresh').click();
+  for (const version of [1, 2]) await make(app, kind, version);
+  await kind.shows(app, 2);
+  await openFromList(app, kind.row, 1);
+  await kind.shows(app, 1);
+});
