@@ -2,15 +2,9 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { presentingStore } from '../common/store/presentation.ts';
 import { routeStore, updateHistory } from '../common/store/route.ts';
-import { hasAnswers, startAfresh } from './store/learner.ts';
+import { goBackTo, hasAnswers, startAfresh } from './store/learner.ts';
 import { findPlace, type Progress } from './store/progress.ts';
-import {
-  currentLearner,
-  currentProgress,
-  progressWork,
-  startsStore,
-  switchLearner,
-} from './store/storedProgress.ts';
+import { currentLearner, currentProgress, progressWork, startsStore } from './store/storedProgress.ts';
 import { LESSON_ENTRY, type PlayerProps, usePosition } from './usePosition.ts';
 
 /** The stored progress of a lesson's current learner. */
@@ -47,7 +41,7 @@ export interface Learner {
   /** The page on screen. The summary follows the last step. */
   index: number;
   goTo(index: number): void;
-  /** The lesson had their answers when it was opened or presented, and nobody has yet said whether to continue. */
+  /** Their answers were there when the lesson was opened or presented, or another tab has turned to them. */
   isInDoubt: boolean;
   confirm(): void;
   startAfresh(): void;
@@ -59,25 +53,27 @@ export function useLearner(props: PlayerProps): Learner {
   const { progressKey, lesson } = props;
   const progress = useProgress(progressKey);
   const id = currentLearner(progressKey);
-  const [doubted, setDoubted] = useState<string>();
+  // The learner whom this tab knows to be at the screen.
+  const [confirmed, setConfirmed] = useState<string | undefined>(id);
+  const confirm = (): void => setConfirmed(currentLearner(progressKey));
   // It comes first, so that the address of a resumed step is the one that `useArrivals` sees.
   const [index, goTo] = usePosition(props);
-  useArrivals(() => setDoubted(hasAnswers(props) ? currentLearner(progressKey) : undefined));
+  useArrivals(() => (hasAnswers(props) ? setConfirmed(undefined) : confirm()));
   return {
     id,
     progress,
     index,
     goTo,
-    isInDoubt: doubted === id,
-    confirm: () => setDoubted(undefined),
+    isInDoubt: confirmed !== id && hasAnswers(props),
+    confirm,
     startAfresh() {
-      setDoubted(undefined);
       startAfresh(props);
+      confirm();
       goTo(0);
     },
     goBackTo(other) {
-      setDoubted(undefined);
-      switchLearner(progressKey, other);
+      goBackTo(props, other);
+      confirm();
       goTo(findPlace(lesson, currentProgress(progressKey)));
     },
   };

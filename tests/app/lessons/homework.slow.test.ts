@@ -218,8 +218,7 @@ class Student {
         listOpenSteps(lesson, learners.currentProgress(progressKey)),
         range(lesson.steps.length),
       ]);
-    } else if (earlier.length > 0 && chance.flip(0.5))
-      learners.switchLearner(progressKey, pick(chance, earlier)[0]);
+    } else if (earlier.length > 0 && chance.flip(0.5)) learner.goBackTo(opened, pick(chance, earlier)[0]);
   }
 
   private workOnStep(chance: Chance, opened: OpenedLesson, index: number): void {

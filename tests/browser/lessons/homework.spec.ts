@@ -6,7 +6,7 @@ import { encodeLessonFile, lessonLink, packLesson } from '../../../src/teaching/
 import { programming } from '../../../src/teaching/lessons/library/programming.ts';
 import { whenAndWhy } from '../../../src/teaching/lessons/library/whenAndWhy.ts';
 import { findings } from '../axe.ts';
-import { expect, type LessonDriver, test } from './fixture.ts';
+import { expect, LessonDriver, test } from './fixture.ts';
 
 const RIGHT = 'About 13 seconds';
 
@@ -75,6 +75,52 @@ test('a second student starts afresh, also in Present, and hands in only their o
   await answerBoth(app, 'Wrong');
   expect(stepsIn(await handIn(app, 'Student 3'))).toMatchObject([{ answer: 1 }, { answer: 1 }]);
   await expect(page.getByText('You predicted 0 of 2 correctly.')).toBeVisible();
+});
+
+test('a tab that was left open asks before it takes another tab’s student for its own', async ({
+  app,
+  lab,
+  page,
+  address,
+}) => {
+  const link = linkTo(quiz('A', 'B'));
+  await lab.open(link);
+  await app.press('Right');
+  const second = new LessonDriver(await page.context().newPage(), address);
+  await second.page.goto(`${address}#${link}`);
+  await second.press('Start afresh');
+  await second.press('Wrong');
+  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
+  await expect(app.group('Earlier answers')).toBeVisible();
+  await expect(second.group('Earlier answers')).toBeHidden();
+  await app.picker('Lesson step').selectOption('Summary');
+  await app.picker('Go back to').selectOption({ index: 1 });
+  await expect(app.group('Earlier answers')).toBeHidden();
+  expect(stepsIn(await handIn(app, 'Student 1'))[0]).toMatchObject({ answer: 0 });
+});
+
+test('students who hand in nothing, or only type code, each keep their own record', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const program = page.getByRole('textbox', { name: /Program/ });
+  await lab.open('lessons/programming');
+  await handIn(app, 'Student 1');
+  await app.press('Start afresh');
+  await program.pressSequentially('// Second');
+  await app.press('Present');
+  await app.press('Start afresh');
+  await expect(program).not.toContainText('// Second');
+  await program.pressSequentially('// Third');
+  await app.picker('Lesson step').selectOption('Summary');
+  await expect(app.input('Your name')).toHaveValue('');
+  for (const text of ['// Second', '// Third']) {
+    await app.picker('Lesson step').selectOption('Summary');
+    await app.picker('Go back to').selectOption({ index: 1 });
+    await app.picker('Lesson step').selectOption({ index: 0 });
+    await expect(program).toContainText(text);
+  }
 });
 
 test('a student resumes at her step after it has moved, and the summary lists what is open', async ({

@@ -5,7 +5,7 @@ import { programsOf, sourceOf } from '../../../engine/contract/program.ts';
 import { object, readFields, title } from '../../../teaching/lessons/schema.ts';
 import { saveDraft } from '../../playground/code/store/drafts.ts';
 import { hashLessonText, identifyLesson } from './identity.ts';
-import { collectWork, exerciseDraftId, hasAnswers } from './learner.ts';
+import { collectWork, exerciseDraftId, hasAnswers, keepLearner } from './learner.ts';
 import type { Progress } from './progress.ts';
 import { encodeResultFile, readResult } from './resultFile.ts';
 import {
@@ -35,6 +35,7 @@ export function adoptAnswers(opened: OpenedLesson, packed: string): void {
   const { progressKey, lesson } = opened;
   // A frame on the app's own site shares its storage.
   if (packAnswers(opened) === packed) return;
+  keepLearner(opened);
   const learner = `${progressKey}.${hashLessonText(packed)}`;
   if (progressWork.store.getState().has(learner)) return switchLearner(progressKey, learner);
   const { result, ...rest } = readFields<Carried>(requireObject(unpackJson(packed), 'answers'), '', {

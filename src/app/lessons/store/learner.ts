@@ -43,15 +43,27 @@ export function collectWork({ progressKey, lesson }: OpenedLesson): Work {
   return { ...work, steps };
 }
 
-/** Whether the current learner has answered, guessed, tried or typed anything. */
-export const hasAnswers = (opened: OpenedLesson): boolean =>
-  countWork({ ...currentProgress(opened.progressKey), work: collectWork(opened) }) > 0;
+/** Whether the current learner has answered, guessed, tried, typed or handed in anything. */
+export function hasAnswers(opened: OpenedLesson): boolean {
+  const progress = currentProgress(opened.progressKey);
+  return progress.name !== undefined || countWork({ ...progress, work: collectWork(opened) }) > 0;
+}
+
+/** Call it before another learner takes over. One who has only typed code is otherwise not among the earlier learners. */
+export function keepLearner(opened: OpenedLesson): void {
+  if (hasAnswers(opened)) updateProgress(opened, () => ({ work: collectWork(opened) }));
+}
 
 /** Begins a new learner, and keeps the current one to go back to. One without answers is already new. */
 export function startAfresh(opened: OpenedLesson): void {
   if (!hasAnswers(opened)) return;
-  updateProgress(opened, () => ({ work: collectWork(opened) }));
+  keepLearner(opened);
   switchLearner(opened.progressKey);
+}
+
+export function goBackTo(opened: OpenedLesson, learner: string): void {
+  keepLearner(opened);
+  switchLearner(opened.progressKey, learner);
 }
 
 /** Names the current learner, and returns the text of their result file. */
