@@ -157,3 +157,35 @@ it('leaves out the lucky repeats of a size, also if a column marks the runs that
   const { curves } = read(toCsv('workers,time_s,timed_out', rows));
   expect(curves[0]).toBe('false: 8,301.2 8,296.4 16,151.7 16,148.9 32,75.3 32,74.1');
 });
+
+describe('a cell that says how its run ended', () => {
+  const tableWith = (cell: string) =>
+    `system,workers,time_s\na,1,${cell}\na,1,58.3\na,2,41.2\na,2,39.6\na,4,21.7\nb,1,9.1\nb,2,5.2\nb,4,3.3`;
+
+  it.each(['timeout', 'Timed out', 'TIMED_OUT', 'DNF', 'OOM', '>60', '> 60 s'])(
+    'takes the lucky repeats of its system and size with it, if it reads %s',
+    (cell) => {
+      for (const given of [{}, { y: 'time_s' }]) {
+        const { curves, warnings } = read(tableWith(cell), given);
+        expect(curves).toEqual(['a: 2,41.2 2,39.6 4,21.7', 'b: 1,9.1 2,5.2 4,3.3']);
+        expect(warnings.at(-1)).toContain('At workers = 1, some runs were cut off.');
+      }
+    },
+  );
+
+  it.each(['', 'crash'])('keeps them if it reads "%s"', (cell) => {
+    expect(read(tableWith(cell)).curves[0]).toBe('a: 1,58.3 2,41.2 2,39.6 4,21.7');
+  });
+});
+
+it.each([
+  ['status', 'timeout', 'ok'],
+  ['timed_out', 'True', 'False'],
+  ['timed_out', 1, 0],
+])('fits no time at a size where %s reads %s, although the limit is not round', (name, cut, finished) => {
+  const times = [600.02, 600.11, 600.04, 571.2, 301.2, 296.4, 151.7, 148.9, 75.3, 74.1];
+  const rows = times.map((time, i) => [2 ** Math.floor(i / 2), time, time > 600 ? cut : finished]);
+  expect(read(toCsv(`workers,time_s,${name}`, rows)).curves).toEqual([
+    expect.stringMatching(/: 4,301.2 4,296.4 8,151.7 8,148.9 16,75.3 16,74.1$/),
+  ]);
+});

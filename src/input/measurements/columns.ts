@@ -12,6 +12,8 @@ export interface Column extends ColumnDetail {
   values: (number | null)[];
   /** About cells that were left out. They matter only if the column is used. */
   warnings: string[];
+  /** The rows whose cell says that the run was cut off, as "timeout" or ">600" does. */
+  cutOff?: number[];
   /** Set if its numbers can be read with either decimal mark: the name of the column with the other reading. */
   twin?: { name: string; reason: string };
   /** It is that other reading, with a decimal comma. */
@@ -25,8 +27,13 @@ const MAX_UNIQUE_CATEGORIES = 50;
 const DECISIVE_SPAN = 30;
 /** Up to this factor, the two ratios differ only by rounding. */
 const EQUAL_SPAN = 1.001;
+const CUT_OFF =
+  /time[d_ -]*out|time.?limit|not finish|out of memory|killed|^[>≥]|^(?:t\/?o|tle|dnf|oom|inf|∞)$/i;
 
 const isBlank = (cell: string): boolean => isMissing(cell) || /^[-–—]+$/.test(cell);
+
+const findCutOff = (cells: readonly string[]): number[] =>
+  cells.flatMap((cell, row) => (CUT_OFF.test(cell) ? row : []));
 
 function maxOverMin(values: readonly (number | null)[]): number {
   const positive = values.filter((value): value is number => value !== null && value > 0);
@@ -84,7 +91,8 @@ function readNumbers(
     ...problems.slice(0, MAX_CELL_WARNINGS),
     ...(more > 0 ? [`${more} more cells of ${name} were left out.`] : []),
   ];
-  return { name, values, warnings, ...(unit && { unit }) };
+  const cutOff = findCutOff(table.rows.map(({ cells }) => cells[column] ?? ''));
+  return { name, values, warnings, cutOff, ...(unit && { unit }) };
 }
 
 /**
@@ -122,7 +130,15 @@ function readCategories(name: string, cells: readonly string[]): Column[] {
   if (categories.length === 0 || categories.length > Math.max(MAX_UNIQUE_CATEGORIES, cells.length / 2))
     return [];
   const indexOf = new Map(categories.map((category, i) => [category, i]));
-  return [{ name, categories, values: cells.map((cell) => indexOf.get(cell) ?? null), warnings: [] }];
+  return [
+    {
+      name,
+      categories,
+      values: cells.map((cell) => indexOf.get(cell) ?? null),
+      warnings: [],
+      cutOff: findCutOff(cells),
+    },
+  ];
 }
 
 /** A warning if most cells start like numbers, as in "<5", but some cannot be read. Dates and labels get none. */

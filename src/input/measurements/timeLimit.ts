@@ -3,7 +3,8 @@ import { groups, max, median } from 'd3';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { countOf, listSome, quote } from '../report.ts';
 import type { Choice } from './choose.ts';
-import { kindOf } from './names.ts';
+import type { Column } from './columns.ts';
+import { kindFromName, kindOf } from './names.ts';
 import { detailOf, type MeasurementTable, type Reading, valuesOf, withValues } from './table.ts';
 
 /** With fewer other times, the largest may be the roundest by chance. */
@@ -37,14 +38,56 @@ function areAtOneEnd(reached: readonly boolean[]): boolean {
   );
 }
 
+const TIMED_OUT_NAME = /timed.?out/i;
+const ENDING_NAME = /timed.?out|status|outcome/i;
+
+/** A column that says how a run ended would set the lucky repeats apart from those that reached the limit. */
+const listSystems = (group: readonly string[]): string[] => group.filter((name) => !ENDING_NAME.test(name));
+
+/** The rows that such a column marks as cut off, by a word or by a flag. */
+function listMarkedRows({ name, values, categories, cutOff = [] }: Column): number[] {
+  if (!TIMED_OUT_NAME.test(name)) return ENDING_NAME.test(name) ? cutOff : [];
+  const isSet = (value: number | null): boolean =>
+    value !== null && (categories ? /^(?:true|yes)$/i.test(categories[value]) : value === 1);
+  // Larger numbers count requests within a run.
+  const isFlag = values.every((value) => categories !== undefined || (value ?? 0) <= 1);
+  return isFlag ? values.flatMap((value, row) => (isSet(value) ? row : [])) : [];
+}
+
+/**
+ * Empties a measurement at the points where the table says that a run was cut off: in the measurement's own cell or,
+ * for the time of a run, in another column.
+ */
+export function withoutCutOffPoints(columns: readonly Column[], { x, y, group = [] }: Reading): Column[] {
+  const keys = [x, ...listSystems(group)].flatMap((key) => columns.filter(({ name }) => name === key));
+  const pointOf = (row: number): string => keys.map(({ values }) => values[row]).join();
+  const marked = columns.flatMap(listMarkedRows);
+  return columns.map((column) => {
+    const { name, unit, values, categories, cutOff = [] } = column;
+    const kind = kindFromName(name, unit);
+    if (categories || keys.includes(column) || (name !== y && !kind)) return column;
+    const points = new Set([...cutOff, ...(kind === 'time' ? marked : [])].map(pointOf));
+    if (points.size === 0) return column;
+    const lost = new Set(
+      [...values.keys()].filter((row) => values[row] !== null && points.has(pointOf(row))),
+    );
+    if (lost.size === 0) return column;
+    const places = listSome([...new Set([...lost].map((row) => Number(keys[0].values[row])))]);
+    const warning = `At ${x} = ${places}, some runs were cut off. They were left out with their repeats, since those that finished are the lucky ones.`;
+    return {
+      ...column,
+      values: values.map((value, row) => (lost.has(row) ? null : value)),
+      warnings: [...column.warnings, warning],
+    };
+  });
+}
+
 /** The largest time is a limit if it repeats at the slow end of the curves, and is rounder than all other times. */
 export function findTimeLimit(table: MeasurementTable, { x, y, group = [] }: Reading): TimeLimit | undefined {
   const kind = kindOf(table, y);
   // The lengths of a simulator's runs have a rule of their own, in `unfinished.ts`.
   if (detailOf(table, y).role || (kind !== 'time' && kind !== 'latency')) return undefined;
-  // A column that says how a run ended would set the lucky repeats apart from those that reached the limit.
-  const systems = group.filter((name) => !/timed.?out|status|outcome/i.test(name));
-  const [sizes, times, ...labels] = [x, y, ...systems].map((name) => valuesOf(table, name));
+  const [sizes, times, ...labels] = [x, y, ...listSystems(group)].map((name) => valuesOf(table, name));
   const rows = [...times.keys()].filter((row) => sizes[row] !== null && times[row] !== null);
   const limit = max(rows, (row) => times[row]) ?? 0;
   const isCapped = (row: number): boolean => times[row] === limit;
