@@ -35,9 +35,8 @@ function wordMessages(finding: CardFinding): Wording {
 }
 
 function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {
-  const [ofHub, ofAll, ofGossip] = [hub, all, gossip].map(({ now }) =>
-    formatQuantity(roughly(now.metric(BYTES)), 'B'),
-  );
+  const bytes = [hub, all, gossip].map(({ now }) => roughly(now.metric(BYTES)));
+  const [ofHub, ofAll, ofGossip] = bytes.map((one) => formatQuantity(one, 'B', 3, Math.min(...bytes)));
   return {
     phrase: say`In ${named(all, 'all-to-all')}, each piece of news needs one message per listener. A bundle saves messages, but no data: all-to-all sends ${ofAll}, the ${named(hub, 'hub')} ${ofHub} and ${named(gossip, 'gossip')} ${ofGossip}. The hub sends ${Math.round((100 * hub.now.metric(BUSIEST)) / hub.now.mean)}% of its group’s messages itself.`,
     metric: BYTES,

@@ -8,7 +8,7 @@ import { countRuns } from '../../../analysis/studies/scaling/curve.ts';
 import { roughen } from '../../../analysis/studies/scaling/findings.ts';
 import type { SweepMetric } from '../../../analysis/studies/sweep/sweep.ts';
 import { say } from '../../../content/examples/finding.ts';
-import { formatQuantity } from '../../common/format.ts';
+import { formatAmong } from '../../../document/format.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { useController } from '../context.ts';
@@ -27,10 +27,11 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
   const { measure, settings } = shown.scaling;
   const subject = roughen(subjectOf(shown.scaling));
   const { axes } = presentationFor(settings, measure);
-  const formatCost = (value: number): string => formatQuantity(value, cost.unit, 2);
   const curves = shown.curves
     .map((curve) => ({ ...curve, points: withCosts(curve, cost.id) }))
     .filter(({ points }) => points.length > 0);
+  const costs = curves.flatMap(({ points }) => points.map((point) => point.cost));
+  const formatCost = (value: number): string => formatAmong(value, cost.unit, costs, 2);
   const means = curves.flatMap(({ points }) => points.map(({ mean }) => mean));
   const method = `${describeMethod(shown.scaling, shown.curves)} Each point is one number of agents; results between points are interpolated.`;
   const isFinal = measuring.progress === 1;

@@ -134,7 +134,8 @@ export function closesGap({ runs, rules }: Gap, without: Pair<Runs>, share: numb
 
 export function formatFigures([behind, ahead]: Pair<Runs>): Pair<string> {
   const { unit } = behind.point.measure;
-  return [formatPlotted(behind.mean, unit), formatPlotted(ahead.mean, unit)];
+  const means = [behind.mean, ahead.mean];
+  return [formatPlotted(behind.mean, unit, means), formatPlotted(ahead.mean, unit, means)];
 }
 
 /** "it has 97%, against 91% for Grid". */
