@@ -1,7 +1,7 @@
 /** How sentences refer to runs and measures. */
 import type { Subject } from '../analysis/studies/scaling/findings.ts';
 import { inSentence } from '../analysis/studies/sweep/format.ts';
-import { isPlural } from '../document/format.ts';
+import { formatCount, isPlural } from '../document/format.ts';
 
 /** Two values look far apart if they differ by more than this share of the larger. */
 const WIDE_GAP = 0.15;
@@ -59,3 +59,7 @@ export function isMeasurePlural(subject: Measured): boolean {
 /** "the throughput is" or "the tonnes caught average". */
 export const wordMeasure = (subject: Subject): string =>
   `${nameMeasure(subject)} ${isMeasurePlural(subject) ? 'average' : 'is'}`;
+
+/** Follows the name of a design whose topology has rounded its size: " with 128 agents". Otherwise it is empty. */
+export const wordRanWith = ({ ranWith }: { ranWith?: number } = {}): string =>
+  ranWith === undefined ? '' : ` with ${formatCount(ranWith, 'agent')}`;

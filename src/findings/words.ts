@@ -11,7 +11,7 @@ import type { ScalingSetup } from './points/setup.ts';
 import { drawnAlternatives } from './points/variants.ts';
 import { findingOf, readFacts } from './general/readFacts.ts';
 import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
-import { meanAt, type SimulatedCurve } from './curves/reading.ts';
+import { haveUnequalSizes, meanAt, type SimulatedCurve } from './curves/reading.ts';
 import { markSimulated } from './curves/realTeams.ts';
 
 /** Whether the curves plot what the example does. The user may have chosen another measure, axis or workload. */
@@ -50,7 +50,7 @@ interface Card extends ExampleAnswer {
 /** Undefined if the example has no words for these runs or this experiment. A kept run that is only a dot leaves them true. */
 function findCard(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Card | undefined {
   const { catalog, document, repeats } = setup;
-  if (singlesOutRun(setup)) return undefined;
+  if (singlesOutRun(setup) || haveUnequalSizes(setup, curves)) return undefined;
   if (document.display?.alternatives && !drawnAlternatives(catalog, document)) return undefined;
   const pinned = document.pinned.filter((_, i) => !repeats.some(({ index }) => index === i + 1));
   const { answer, order } = lineupOf(catalog, repeats.length > 0 ? { ...document, pinned } : document);

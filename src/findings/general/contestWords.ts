@@ -88,6 +88,6 @@ function wordOutcome(facts: Facts, contest: Contest, namesPlace: boolean): Wordi
   return contest.kind === 'crossing' ? wordCrossing(facts, contest) : wordDraw(facts, contest, namesPlace);
 }
 
-/** After the sentence on an idle axis, no place on that axis is worth naming. */
+/** After the sentence on an idle axis, no place on that axis is worth naming. Nor is one beside a design's own size. */
 export const wordContest = (facts: Facts, contest: Contest, isAxisIdle = false): Wording =>
-  asSentence(wordOutcome(facts, contest, !isAxisIdle));
+  asSentence(wordOutcome(facts, contest, !isAxisIdle && facts.designs.every(({ ranWith }) => !ranWith)));

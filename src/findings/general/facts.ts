@@ -31,6 +31,8 @@ export interface Design extends Line {
   lacks?: readonly Lack[];
   /** The values of the axis at which it was stopped as unsafe or diverging, and whether only in some runs at the visitor's. */
   violations?: { sizes: readonly number[]; isPartial: boolean };
+  /** Its number of agents, if its topology has rounded the visitor's. */
+  ranWith?: number;
   /** In the unit of the facts' `cost`. */
   cost?: number;
   /** For a team whose measure is no percentage: the percentage of its tasks that are solved. */

@@ -4,8 +4,8 @@ import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { type DesignResult, marked, named, say, type Wording } from '../../content/examples/finding.ts';
 import { capitalize } from '../../document/format.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
-import { isMeasurePlural, nameMeasure, quote } from '../phrases.ts';
-import type { Facts, Topic } from './facts.ts';
+import { isMeasurePlural, nameMeasure, quote, wordRanWith } from '../phrases.ts';
+import type { Design, Facts, Topic } from './facts.ts';
 
 /** Up to this many scattered sizes are listed. */
 const MAX_LISTED = 3;
@@ -13,7 +13,8 @@ const MAX_LISTED = 3;
 const list = new Intl.ListFormat('en-GB');
 const alternatives = new Intl.ListFormat('en-GB', { type: 'disjunction' });
 
-type Named = Pick<DesignResult, 'label' | 'colourIndex' | 'standIn' | 'isNamedBySetting'>;
+type Named = Pick<DesignResult, 'label' | 'colourIndex' | 'standIn' | 'isNamedBySetting'> &
+  Pick<Design, 'ranWith'>;
 
 function nameWith(design: Named, noun: string): Wording {
   const { label, colourIndex, standIn, isNamedBySetting } = design;
@@ -24,11 +25,11 @@ function nameWith(design: Named, noun: string): Wording {
 }
 
 /** A design as a singular noun: "Raft", "the earlier setup" or "the setup with no liars". */
-export const nameDesign = (design: Named): Wording => nameWith(design, 'setup');
+export const nameDesign = (design: Named): Wording => say`${nameWith(design, 'setup')}${wordRanWith(design)}`;
 
 /** The second design of a sentence: "the one with liars", if the first was called a setup. */
 export const nameRival = (design: Named, first: Named): Wording =>
-  nameWith(design, nameDesign(first)[0].isLabel ? 'setup' : 'one');
+  say`${nameWith(design, nameDesign(first)[0].isLabel ? 'setup' : 'one')}${wordRanWith(design)}`;
 
 /** Gives a sentence that begins with a design's name its capital. */
 export function asSentence([first, ...rest]: Wording): Wording {

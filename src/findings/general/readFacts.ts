@@ -23,7 +23,16 @@ import { dropGlosses, wordMeasure } from '../phrases.ts';
 import { type PlannedVariant, type ScalingSetup, usualMeasureId } from '../points/setup.ts';
 import { costAxisOf } from '../points/studies.ts';
 import { isKept } from '../curves/quoted.ts';
-import { findQuotedSize, meanAt, rulesOf, type SimulatedCurve, subjectOf } from '../curves/reading.ts';
+import {
+  findQuotedSize,
+  findRoundedSize,
+  haveUnequalSizes,
+  meanAt,
+  onlyAt,
+  rulesOf,
+  type SimulatedCurve,
+  subjectOf,
+} from '../curves/reading.ts';
 import { explainUnrankedRun } from '../curves/unranked.ts';
 
 const TRAFFIC = ['world.sent', 'world.bytes'];
@@ -59,7 +68,13 @@ function topicOf(setup: ScalingSetup): Topic {
     ...subject,
     // As the chart labels its dots.
     formatRoughly: (value, among) =>
-      isRunLength(setup, value) ? 'the whole run' : formatPlotted(value, unit, among),
+      isRunLength(setup, value)
+        ? 'the whole run'
+        : formatPlotted(
+            value,
+            unit,
+            among?.filter((one) => !isRunLength(setup, one)),
+          ),
     kind: isBurden && (kind === 'time' || kind === 'cost') ? kind : undefined,
     isTraffic: isBurden && TRAFFIC.includes(metric),
     isChosen: hasChosenMeasure(setup),
@@ -181,15 +196,26 @@ function findAsked(
   return asked.length === 2 ? asked : undefined;
 }
 
-/** Its designs are in the order of the runs. The visitor's size is the nearest that was run. */
+/**
+ * Its designs are in the order of the runs. The visitor's size is the nearest that was run. Designs that ran unequal
+ * sizes are compared only there, where a sentence can give each one's size.
+ */
 export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Facts {
   const { variants } = setup;
   const tested = curves.flatMap(({ samples }) => samples.map((sample) => Number(sample.at)));
-  const sizes = [...new Set(tested)].sort((a, b) => a - b);
+  const all = [...new Set(tested)].sort((a, b) => a - b);
   const wanted = findQuotedSize(setup);
-  const at = least(sizes, (size) => Math.abs(size - wanted)) ?? wanted;
+  const at = least(all, (size) => Math.abs(size - wanted)) ?? wanted;
+  const isUnequal = haveUnequalSizes(setup, curves);
+  const sizes = isUnequal ? [at] : all;
   const ordered = curves.toSorted((a, b) => a.variant.index - b.variant.index);
-  const designs = dropGlosses(ordered.map((curve) => readDesign(setup, curve, at)));
+  const designs = dropGlosses(
+    ordered.map((curve) =>
+      isUnequal
+        ? { ...readDesign(setup, onlyAt(curve, at), at), ranWith: findRoundedSize(setup, curve, at) }
+        : readDesign(setup, curve, at),
+    ),
+  );
   const designAt = (run?: number): Design | undefined =>
     designs.find((_, i) => ordered[i].variant.index === run);
   const selected = designAt(locateSelected(setup.document));

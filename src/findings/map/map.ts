@@ -42,6 +42,8 @@ export interface MapResult {
   unfinished: number;
   /** The mean is a time that only says how long the runs were. */
   isRunLength?: boolean;
+  /** Its number of agents, if its topology has rounded the one that was asked for. */
+  ranWith?: number;
 }
 
 export interface MapCell {
@@ -72,9 +74,18 @@ export interface DesignMap {
 
 export const meanIn = ({ results }: MapCell, design: number): number => results[design]?.mean ?? NaN;
 
-/** A design's mean as a reader is told it. */
-export const formatMeanIn = ({ measure }: DesignMap, cell: MapCell, design: number): string =>
-  cell.results[design]?.isRunLength ? 'whole run' : formatPlotted(meanIn(cell, design), measure.unit);
+/** A design's mean as a reader is told it, in one unit with the results `among` which it stands. */
+export function formatMeanIn(
+  { measure }: DesignMap,
+  cell: MapCell,
+  design: number,
+  among?: MapCell['results'],
+): string {
+  const figures = among?.flatMap((result) => (result && !result.isRunLength ? result.mean : []));
+  return cell.results[design]?.isRunLength
+    ? 'whole run'
+    : formatPlotted(meanIn(cell, design), measure.unit, figures);
+}
 
 export const winnerOf = ({ verdict }: MapCell): number | undefined =>
   verdict?.kind === 'winner' ? verdict.line : undefined;

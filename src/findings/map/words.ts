@@ -4,6 +4,7 @@ import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { named, type NoLead, say, type Wording } from '../../content/examples/finding.ts';
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import { listSpans } from '../curves/track.ts';
+import { wordRanWith } from '../phrases.ts';
 import {
   type CellPlace,
   type DesignMap,
@@ -60,8 +61,10 @@ export function describeCell(map: DesignMap, { row, column }: CellPlace): string
   const where = `${rows.label}: ${rows.isList ? tick.value : tick.label}, with ${columns.ticks[column].phrase}.`;
   if (!cell.isFinal) return `${where} Not measured yet.`;
   const means = designs.map(({ label }, design) => {
-    const figure = Number.isNaN(meanIn(cell, design)) ? 'no result' : formatMeanIn(map, cell, design);
-    return designs.length > 1 ? `${figure} for ${label}` : figure;
+    const figure = Number.isNaN(meanIn(cell, design))
+      ? 'no result'
+      : formatMeanIn(map, cell, design, cell.results);
+    return (designs.length > 1 ? `${figure} for ${label}` : figure) + wordRanWith(cell.results[design]);
   });
   return `${where} ${measure.label}: ${means.join(', ')}. ${describeVerdict(map, cell)}`.trim();
 }
@@ -83,10 +86,12 @@ function describeRange(map: DesignMap, column: number, design: number): Wording 
   const values = cells
     .map((row, i) => ({ mean: meanIn(row[column], design), cell: row[column], tick: rows.ticks[i] }))
     .filter(({ mean }) => !Number.isNaN(mean));
-  const ends = [least(values, ({ mean }) => mean), greatest(values, ({ mean }) => mean)].flatMap((end) => {
+  const extremes = [least(values, ({ mean }) => mean), greatest(values, ({ mean }) => mean)];
+  const among = extremes.map((end) => end?.cell.results[design]);
+  const ends = extremes.flatMap((end) => {
     if (!end) return [];
     const setting = rows.isList ? end.tick.value : `${rows.label}: ${end.tick.label}`;
-    return `${formatMeanIn(map, end.cell, design)} (${setting})`;
+    return `${formatMeanIn(map, end.cell, design, among)}${wordRanWith(end.cell.results[design])} (${setting})`;
   });
   if (ends.length === 0) return say`there is no result`;
   const subject = designs.length > 1 && say` for ${named(designs[design])}`;
@@ -101,7 +106,9 @@ function describeWinners(map: DesignMap, column: number): Wording {
   const wins = spans.flatMap(({ first, last, verdict }) => {
     if (verdict.kind !== 'winner') return [];
     const where = first === last ? `at ${names[first]}` : `from ${names[first]} to ${names[last]}`;
-    return { design: named(designs[verdict.line]), where };
+    // Along rows of agents, a span has several sizes.
+    const sizes = new Set(cells.map((row) => wordRanWith(row[column].results[verdict.line])));
+    return { design: say`${named(designs[verdict.line])}${sizes.size === 1 && [...sizes][0]}`, where };
   });
   if (wins.length === 0) return say`no design has a clear lead`;
   const extreme = `${measure.better === 'more' ? 'highest' : 'lowest'} in ${inSentence(measure.label)}`;
