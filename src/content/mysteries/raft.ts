@@ -27,7 +27,7 @@ export const raft: Mystery = {
   views: ['sequence', 'network', 'environment', 'charts'],
   figure: {
     metric: 'environment.in-time',
-    label: 'Answered in time',
+    label: 'Answered within 250\u00a0ms',
     unit: '%',
     seconds: 30,
     seeds: 3,

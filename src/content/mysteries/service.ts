@@ -21,6 +21,10 @@ export const service: Mystery = {
       coherency: 0.0005,
     },
   },
+  labels: {
+    'agents:neededLock': 'Needs the lock (0 or 1)',
+    'agents:missingWrites': 'Updates still to arrive',
+  },
   view: {
     main: 'environment',
     panel: 'Workers',

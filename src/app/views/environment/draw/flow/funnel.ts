@@ -175,6 +175,9 @@ export const funnelLayout: FlowLayout<Scene> = {
       legend: [
         { label: 'Working', mark: 'symbol', colour: palette.series[BLUE] },
         { label: 'Waiting', mark: 'symbol', colour: palette.muted },
+        ...(workers.some(({ state }) => state === 'idle')
+          ? [{ label: 'Idle', mark: 'symbol', colour: palette.grid } as const]
+          : []),
         ...(scene.rule ? [{ label: 'Holds the lock', mark: 'symbol', colour: palette.ink } as const] : []),
         { label: 'Request (a sample)', mark: 'box', colour: marks.pieceColour('moving') },
       ],
