@@ -51,6 +51,8 @@ test('a student diagnoses two cases, and the lecturer gets the marks', async ({ 
 
   await test.step('experts are named by their bars', async () => {
     await expect(figures).toHaveText(/This case 7\d%\s*Healthy 9\d%/);
+    // An agent whose card was open before the cause was picked can be named by a click too.
+    await selectBar(page, 0);
     await page.getByLabel('Two experts are outvoted').check();
     await expect(repair).toBeDisabled();
     await selectBar(page, 0);
@@ -76,9 +78,10 @@ test('a student diagnoses two cases, and the lecturer gets the marks', async ({ 
     await page.getByLabel('The lock is held too long').check();
     await repair.click();
     await expect(figures).toHaveText(/After the repair 67\/s/);
+    await expect(body.locator('.mystery-change')).toHaveText('Requests answered: 67/s before, 67/s after');
   });
 
-  await test.step('a reload keeps the case and the first answer', async () => {
+  await test.step('a reload keeps the case, the first answer and the reveal', async () => {
     await page.reload();
     await expect(page.getByLabel('The lock is held too long')).toBeDisabled();
     await page.getByLabel('Two servers are slow').check();
@@ -86,6 +89,8 @@ test('a student diagnoses two cases, and the lecturer gets the marks', async ({ 
     await app.input('Agent to name, 2 of 2').selectOption('6');
     await repair.click();
     await expect(body).toContainText('so this case earns no mark');
+    await page.reload();
+    await expect(body).toContainText('Your first answer was another cause, so this case earns no mark.');
     await app.press('Another case');
     await expect(repair).toBeVisible();
     await expect(body).not.toContainText('Your first answer counts.');

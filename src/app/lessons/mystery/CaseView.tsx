@@ -56,6 +56,8 @@ interface CaseViewProps {
   drawn: Case;
   /** The stored first answer, which may be from an earlier visit or another tab. */
   first?: Diagnosis;
+  /** The right cause has been named, there or here. */
+  isFound?: boolean;
   /** Gets every answer to a graded case. */
   onAnswer?: (diagnosis: Diagnosis) => void;
   /** The step's text. */
@@ -69,6 +71,7 @@ export function CaseView({
   controller,
   drawn,
   first,
+  isFound,
   onAnswer,
   children,
   renderLinks,
@@ -78,7 +81,8 @@ export function CaseView({
   const ownSize = mystery.scenario.agents;
   const [given, setGiven] = useState<Diagnosis[]>([]);
   const answers = first ? [first, ...given.filter(({ cause }) => cause !== first.cause)] : given;
-  const named = causes.find(({ id }) => id === (given.at(-1) ?? first)?.cause);
+  const named =
+    first && isFound ? drawn.cause : causes.find(({ id }) => id === (given.at(-1) ?? first)?.cause);
   const isRevealed = named === drawn.cause;
   const [isRepaired, setRepaired] = useState(isRevealed);
   const [size, setSize] = useState(ownSize);
@@ -110,6 +114,8 @@ export function CaseView({
   }
 
   const error = run.error ?? figures.error;
+  const before = formatFigure(mystery, figures.broken(size));
+  const after = formatFigure(mystery, figures.repaired(run.agents));
   const text = (
     <div className="lesson-panel mystery-question">
       {children}
@@ -120,14 +126,8 @@ export function CaseView({
         aria-label={figure.label}
         title={`${figure.label}, mean of ${figure.seeds} finished runs`}
       >
-        <Figure kind="broken" label="This case" value={formatFigure(mystery, figures.broken(size))} />
-        {isRepaired && (
-          <Figure
-            kind="repaired"
-            label="After the repair"
-            value={formatFigure(mystery, figures.repaired(run.agents))}
-          />
-        )}
+        <Figure kind="broken" label="This case" value={before} />
+        {isRepaired && <Figure kind="repaired" label="After the repair" value={after} />}
         <Figure kind="healthy" label="Healthy" value={formatFigure(mystery, figures.healthy(size))} />
       </div>
       {error !== undefined && (
@@ -150,7 +150,14 @@ export function CaseView({
         value={run.agents}
         onChange={trySize}
       />
-      {isRevealed && <Reveal {...{ drawn, answers, isGraded, isRepaired }} onSwitch={switchRepair} />}
+      {isRepaired && (
+        <p className="mystery-change">
+          {figure.label}: {before} before, <strong>{after}</strong> after
+        </p>
+      )}
+      {isRevealed && (
+        <Reveal {...{ drawn, isGraded, isRepaired }} first={answers[0]} onSwitch={switchRepair} />
+      )}
       {isWrong && named && <WrongRepair tried={named} onLookAgain={() => switchRepair(false)} />}
       {!isRevealed && !isWrong && (
         <DiagnosisForm

@@ -20,9 +20,9 @@ interface DiagnosisFormProps {
 /** The student picks a cause and its guilty agents. A click on an agent in any view names it too. */
 export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: DiagnosisFormProps): ReactNode {
   const group = useId();
-  const { store } = useController();
+  const controller = useController();
   const data = useOptionalSession()?.data;
-  const selection = useStore(store, (state) => state.selection);
+  const selection = useStore(controller.store, (state) => state.selection);
   const [cause, setCause] = useState<Cause>();
   const [accused, setAccused] = useState<readonly number[]>([]);
   const count = cause?.guilty ?? 0;
@@ -40,6 +40,11 @@ export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: Diagnos
       setAccused(slots.with(slots.indexOf(NOBODY), clicked));
   }
 
+  function pick(picked: Cause): void {
+    setCause(picked);
+    // Otherwise a click on the agent that is already selected would name nobody.
+    if (picked.guilty) controller.select(null);
+  }
   const optionsOf = (slot: number) => [
     { value: NOBODY, label: 'Which one?' },
     ...names.flatMap((label, value) =>
@@ -59,15 +64,13 @@ export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: Diagnos
               name={group}
               checked={one === cause}
               disabled={ruledOut.includes(one.id)}
-              onChange={() => setCause(one)}
+              onChange={() => pick(one)}
             />
             {one.label}
           </label>
           {one === cause && count > 0 && (
-            <div
-              className="mystery-accused"
-              title="Choose here, or click an agent in the picture or the chart"
-            >
+            <div className="mystery-accused">
+              <small className="muted">Click each in the picture or the bars, or choose:</small>
               {slots.map((agent, slot) => (
                 <Select
                   key={slot}

@@ -35,6 +35,9 @@ export function MysteryStep({ controller, id, work, onWork, children }: MysteryS
   }, [isDrawn]);
   const isPractice = practiceSeed !== undefined;
   const seed = practiceSeed ?? own.seed ?? newSeed;
+  const drawn = drawCase(mysteries[id], seed);
+  const onAnswer = (first: Diagnosis): void =>
+    record({ seed, first, ...(first.cause === drawn.cause.id && { isFound: true }) });
   const renderLinks = (isRevealed: boolean): ReactNode => (
     <p className="mystery-links">
       {(isRevealed || isPresenting) && (
@@ -58,9 +61,9 @@ export function MysteryStep({ controller, id, work, onWork, children }: MysteryS
     <CaseView
       key={`${id} ${seed}`}
       controller={controller}
-      drawn={drawCase(mysteries[id], seed)}
+      drawn={drawn}
       renderLinks={renderLinks}
-      {...(!isPractice && { first: own.first, onAnswer: (first: Diagnosis) => record({ seed, first }) })}
+      {...(!isPractice && { first: own.first, isFound: own.isFound, onAnswer })}
     >
       {children}
     </CaseView>

@@ -40,16 +40,17 @@ export function WrongRepair({ tried, onLookAgain }: { tried: Cause; onLookAgain:
 
 interface RevealProps {
   drawn: Case;
-  /** All the student's answers. The last one has the right cause. */
-  answers: readonly Diagnosis[];
+  /** The student's first answer. */
+  first: Diagnosis;
   isGraded: boolean;
   isRepaired: boolean;
   onSwitch(isRepaired: boolean): void;
 }
 
-function describeAnswers({ drawn, answers, isGraded }: RevealProps): string {
-  if (isRightDiagnosis(drawn, answers[0])) return 'Right first time.';
-  const miss = answers.length > 1 ? 'Your first answer was another cause' : 'You named other agents';
+function describeAnswers({ drawn, first, isGraded }: RevealProps): string {
+  if (isRightDiagnosis(drawn, first)) return 'Right first time.';
+  const miss =
+    first.cause === drawn.cause.id ? 'You named other agents' : 'Your first answer was another cause';
   return isGraded ? `${miss}, so this case earns no mark.` : `${miss}.`;
 }
 

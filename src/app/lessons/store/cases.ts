@@ -7,6 +7,8 @@ export interface CaseWork {
   seed?: number;
   /** Their first answer. */
   first?: Diagnosis;
+  /** One of their answers had the right cause, so the case stays revealed. It earns nothing. */
+  isFound?: boolean;
 }
 
 /** The causes are given by their ids, and are absent without an answer. */

@@ -58,6 +58,7 @@ const answerFields = {
 const caseFields = {
   seed: optional(wholeNumber),
   first: optional(objectOf({ cause: shortText, agents: listOf(wholeNumber, 'a list of agents') })),
+  isFound: flag,
 };
 
 function checkStep(json: unknown, path: string): void {
