@@ -19,7 +19,7 @@ import { durationOf } from '../../../src/document/duration.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { exampleLink } from '../../../src/document/links/exampleLink.ts';
 import { markersOf } from '../../../src/document/markers.ts';
-import { findAction } from '../../../src/document/settle.ts';
+import { findAction, remarkOnActions } from '../../../src/document/settle.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import { stubWorkers } from './inThreadWorkers.ts';
 import { findExample } from './tweaks.ts';
@@ -170,6 +170,40 @@ describe('a drawing', () => {
     await reader.reset();
     const run = { commands: [{ ...walls, time: 0 }] };
     expect(reader.state.document).toMatchObject({ ...run, pinned: [run] });
+  });
+
+  it('is named as what the means leave out', async () => {
+    const controller = await openExample('q-learning', 5);
+    expect(remarkOnActions(controller.state.document)).toBeUndefined();
+    await controller.send(walls);
+    expect(remarkOnActions(controller.state.document)).toBe('without your drawing');
+    await controller.send({ do: 'forget' });
+    expect(remarkOnActions(controller.state.document)).toBe('without your drawing and actions');
+  });
+
+  it('stays for another size, but is not laid over another map', async () => {
+    const controller = await openExample('shared-q-learning', 5);
+    await controller.send(walls);
+    await controller.setParameter('agents', 4);
+    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
+    await controller.setParameter('environment.board', 'blocking');
+    expect(controller.state.document).toMatchObject({ commands: [], pinned: [{ commands: [] }] });
+    expect(controller.state.report?.lines.join()).toContain('no longer applies');
+  });
+
+  it.each([
+    (controller: PlaygroundController) => controller.reset(),
+    (controller: PlaygroundController) => controller.setParameter('agents', 4),
+  ])('does not come back on a map that was typed over it: %#', async (startAgain) => {
+    const controller = await openExample('shared-q-learning', 5);
+    const map = `........G/${'........./'.repeat(4)}S........`;
+    const later = { ...walls, cells: [20] };
+    await controller.send(walls);
+    await controller.send({ do: 'set', path: 'environment.map', value: map });
+    await controller.send(later);
+    await startAgain(controller);
+    const run = { scenario: { environment: { map } }, commands: [{ ...later, time: 0 }] };
+    expect(controller.state.document).toMatchObject({ ...run, pinned: [run] });
   });
 
   it('of a picture outlasts a Reset from before its time', async () => {

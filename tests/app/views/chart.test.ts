@@ -209,6 +209,11 @@ describe('chart', () => {
     });
   });
 
+  it('names in its table a run that it leaves out', () => {
+    const { rows } = chartTable({ ...axes, series: [line([1])], leftOut: ['Kept'] });
+    expect(rows.at(-1)).toEqual(['Kept (left out)', '', '']);
+  });
+
   it('draws any numbers at finite coordinates', () => {
     const property = fc.property(fc.array(fc.double(), { maxLength: 5 }), fc.boolean(), (y, log) => {
       expect(draw([{ ...line(y), low: y, high: y }], { y: { ...axes.y, log } }).paths.length).toBeGreaterThan(

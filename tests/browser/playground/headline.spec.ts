@@ -36,7 +36,7 @@ test('after a crash the headline stays, and a lone run gives its figure before a
   await expect(page.getByText(/ now \(.+ before the crash\)/)).toBeVisible();
   await expect(headline).toHaveText(shipped);
   await playground.click('Why?');
-  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('are not in these means');
+  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('measured without your actions');
 });
 
 test('a run that a crash has stalled says so in place of the headline', async ({ playground, page }) => {

@@ -4,6 +4,7 @@ import { say } from '../../../content/examples/finding.ts';
 import type { SystemChoice } from '../../../document/choices.ts';
 import { locateOption } from '../../../document/comparison.ts';
 import { formatPlotted } from '../../../document/format.ts';
+import { noteActions } from '../../../document/settle.ts';
 import {
   listCells,
   type Order,
@@ -119,6 +120,7 @@ function ChoicePanel({
 }): ReactNode {
   const controller = useController();
   const isEditor = useOffersAllControls();
+  const actionsNote = noteActions(usePlayground('document'));
   const { path } = choice;
   const [expanded, setExpanded] = useState<string>();
   const [order, setOrder] = useState<Order>('result');
@@ -163,7 +165,8 @@ function ChoicePanel({
     downloadFile('compare.csv', 'text/csv', encodeCsv(listCells(shown.setup, shown.ranking, table)));
   }
   const isMeasuring = !problem && (progress !== undefined || !table);
-  const note = problem ?? (isMeasuring ? '' : [table?.note, tuning?.note].filter(Boolean).join(' '));
+  const note =
+    problem ?? (isMeasuring ? '' : [actionsNote, table?.note, tuning?.note].filter(Boolean).join(' '));
   const further = expanded === path || !shown ? 0 : choice.options.length - shown.setup.options.length;
   return (
     <div

@@ -1,5 +1,6 @@
 /** Gathers a slide from the page's pictures and the hidden parts. */
 import { headingOf } from '../../../document/presentation.ts';
+import { noteActions } from '../../../document/settle.ts';
 import { siteUrl } from '../../common/siteUrl.ts';
 import type { GetFigure } from '../../views/export/draw/figure.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
@@ -76,6 +77,15 @@ export function readSlide(sources: SlideSources): Slide {
   const headline = parts.headline?.wording.some(({ text }) => text)
     ? (scalingHeadline ?? parts.headline)
     : undefined;
+  const causes = readCauses(parts);
+  // The curve has its own remark.
+  const leftOut = causes?.rows.length || scalingHeadline ? noteActions(document) : '';
+  const caveats = [
+    leftOut,
+    ...premise,
+    ...listCaveats(catalog, document),
+    ...listAssumptions(catalog, document),
+  ];
   return {
     palette,
     question: parts.title ?? question,
@@ -86,9 +96,9 @@ export function readSlide(sources: SlideSources): Slide {
     arrange:
       arrange ?? ((room) => ({ columns: shape ? arrangePanes(pictures.length, shape, room).columns : 1 })),
     curve: findCurve(sources),
-    causes: readCauses(parts),
+    causes,
     card: readCard(state, palette),
-    caveat: [...premise, ...listCaveats(catalog, document), ...listAssumptions(catalog, document)].join(' '),
+    caveat: caveats.filter(Boolean).join(' '),
     tag: parts.tag,
     method:
       parts.footer?.method ??

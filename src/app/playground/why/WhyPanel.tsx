@@ -2,7 +2,7 @@ import { max } from 'd3';
 import { type CSSProperties, type ReactNode, useEffect, useRef, useState } from 'react';
 import { say } from '../../../content/examples/finding.ts';
 import { modulesOf } from '../../../document/parameters.ts';
-import { findAction } from '../../../document/settle.ts';
+import { findAction, noteActions } from '../../../document/settle.ts';
 import { findKeptStart } from '../../../document/start.ts';
 import type { Reason } from '../../../findings/compare/reasons/reason.ts';
 import type { Causes } from '../../../findings/why/causes.ts';
@@ -316,9 +316,7 @@ export function WhyPanel({
           )}
         </Part>
       )}
-      {findAction(document) && (
-        <p className="muted">Your actions during the run, such as a crash by hand, are not in these means.</p>
-      )}
+      {findAction(document) && <p className="muted">{noteActions(document)}</p>}
       {hasCauses && explanation}
       <footer>
         {children}

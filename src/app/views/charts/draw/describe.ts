@@ -150,5 +150,6 @@ export function chartTable(spec: ChartSpec): DataTable {
       );
     if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
+  for (const name of spec.leftOut ?? []) rows.push([`${name} (left out)`, ...headers.slice(1).fill('')]);
   return { headers, rows };
 }
