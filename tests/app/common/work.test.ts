@@ -65,6 +65,13 @@ it('stores a large body at once, and then moves it to the database', async () =>
   expect([localStorage.getItem(KEY), database.size]).toEqual([null, 0]);
 });
 
+it('spells the file of a program as the user named it, since the code does not hold that name', async () => {
+  const { work, rows } = await load();
+  work.save('a', draft('code'), { title: 'Program', name: 'My TCP gossip, v1.2' });
+  await rows()[0].download();
+  expect(downloadFile.mock.calls).toEqual([['My TCP gossip, v1.2.js', expect.any(String), 'code']]);
+});
+
 it('keeps the last of several quick changes, whatever their sizes', async () => {
   const { work } = await load();
   for (const source of [large, `${large}y`, 'small']) work.save('a', draft(source));

@@ -163,6 +163,24 @@ test('every kind survives a killed browser, and Download all into a fresh profil
   }
 });
 
+test('a program is offered as a file if only its scenario was refused', async ({ playground: app, page }) => {
+  await page.addInitScript(() => {
+    // oxlint-disable-next-line typescript/unbound-method -- it is called on a storage below
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, text) {
+      if (key.includes('.scenario.')) throw new DOMException('No room.', 'QuotaExceededError');
+      setItem.call(this, key, text);
+    };
+  });
+  const [kind] = kinds.filter(({ name }) => name === 'a program');
+  await begin(app, kind);
+  const download = page.waitForEvent('download');
+  await page.getByRole('alert').getByRole('button', { name: 'Download' }).click();
+  const { items } = JSON.parse(await readFile(await (await download).path(), 'utf8'));
+  expect(items).toMatchObject([{ kind: 'program' }, { kind: 'scenario' }]);
+  await expect(await openList(app)).toHaveText([/Not saved/]);
+});
+
 test('a refused storage goes unmentioned until a reader has answered', async ({ playground: app, page }) => {
   await page.addInitScript(refusals.blocked);
   await page.goto(`${process.env.MURMURATION_ADDRESS}#lessons/consensus/1`);

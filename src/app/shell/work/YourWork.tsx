@@ -6,7 +6,13 @@ import { announce } from '../../common/store/announce.ts';
 import { closeDialog, dialogStore } from '../../common/store/dialogs.ts';
 import { showError } from '../../common/store/errors.ts';
 import { navigate } from '../../common/store/route.ts';
-import { deleteItem, emptyDeleted, restoreItem, type WorkRow } from '../../common/store/work/collection.ts';
+import {
+  deleteItem,
+  emptyDeleted,
+  isUnsaved,
+  restoreItem,
+  type WorkRow,
+} from '../../common/store/work/collection.ts';
 import { itemStore, keyOf, unsavedStore } from '../../common/store/work/items.ts';
 import { errorText } from '../../../engine/contract/values.ts';
 import { chooseFile } from '../../common/chooseFile.ts';
@@ -78,7 +84,7 @@ function Row({ row }: { row: WorkRow }): ReactNode {
   const { item, title } = row;
   const [isRenaming, setRenaming] = useState(false);
   const [error, setError] = useState('');
-  const isUnsaved = useStore(unsavedStore, (unsaved) => unsaved.has(keyOf(item)));
+  const isAtRisk = useStore(unsavedStore, () => isUnsaved(item));
   const showCause = (cause: unknown): void => setError(errorText(cause));
   const action = (label: string, icon: ReactNode, run: () => void): ReactNode => (
     <button
@@ -96,7 +102,7 @@ function Row({ row }: { row: WorkRow }): ReactNode {
       <div className="work-text">
         {isRenaming ? <NameField row={row} onClose={() => setRenaming(false)} /> : <Name row={row} />}
         <p className="muted">{describeRow(row)}</p>
-        {(error || isUnsaved) && (
+        {(error || isAtRisk) && (
           <p className="control-error">{error || 'Not saved. Download it to keep it.'}</p>
         )}
       </div>

@@ -21,6 +21,8 @@ const VERSION = 1;
 const MAX_BYTES = 500e6;
 
 export interface WorkFile {
+  /** For a file whose content has no room for the item's name. Otherwise its name is a plain form of the title. */
+  name?: string;
   /** It starts with its dot. */
   extension: string;
   text: string;

@@ -13,6 +13,7 @@ import {
   isPartOfProgram,
   isStoredApart,
   itemStore,
+  keyOf,
   newWorkId,
   readBody,
   unsavedStore,
@@ -66,6 +67,16 @@ export function deleteItem(item: WorkItem): void {
   const body = item.unreadable ?? item.body;
   void writeItem({ ...item, body, unreadable: undefined, deletedAt: Date.now() });
 }
+
+/** A program's scenario, if the browser has refused it. */
+const findUnsavedPart = ({ kind, id }: WorkItem): WorkItem | undefined =>
+  kind === 'program' ? unsavedStore.getState().get(keyOf({ kind: 'scenario', id })) : undefined;
+
+export const isUnsaved = (item: WorkItem): boolean =>
+  unsavedStore.getState().has(keyOf(item)) || findUnsavedPart(item) !== undefined;
+
+const pack = async (...items: WorkItem[]): Promise<WorkFile> =>
+  (await import('./archive.ts')).packItems(items);
 
 function retryUnsaved(): void {
   for (const item of unsavedStore.getState().values()) void writeItem(item);
@@ -184,13 +195,19 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     showNotice({ id: `deleted-${id}`, text, action: { label: 'Undo', run: undo } });
   }
 
+  async function fileOf(item: WorkItem, body: T): Promise<WorkFile> {
+    // A program's own file has no room for its scenario.
+    const part = findUnsavedPart(item);
+    return part ? pack(item, part) : ((await rules.toFile(body, item.id)) ?? pack(item));
+  }
+
   async function download({ item, title }: WorkRow): Promise<void> {
     const body = item.unreadable ?? (await readBody(item));
     if (body === undefined) throw new Error(`This browser no longer has the content of “${title}”.`);
-    const { extension, text } = isBody(body)
-      ? ((await rules.toFile(body, item.id)) ?? (await (await import('./archive.ts')).packItems([item])))
+    const { name, extension, text }: WorkFile = isBody(body)
+      ? await fileOf(item, body)
       : { extension: '.damaged.txt', text: typeof body === 'string' ? body : JSON.stringify(body) };
-    downloadFile(fileNameOf(title) + extension, 'application/octet-stream', text);
+    downloadFile((name || fileNameOf(title)) + extension, 'application/octet-stream', text);
   }
 
   function isIntact(id: string): boolean {
@@ -204,7 +221,7 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
 
 function downloadUnsaved(): void {
   for (const { list } of collections)
-    for (const row of list(unsavedStore.getState())) row.download().catch(showError);
+    for (const row of list()) if (isUnsaved(row.item)) row.download().catch(showError);
 }
 
 unsavedStore.subscribe((unsaved, previous) => {

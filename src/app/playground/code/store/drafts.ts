@@ -1,7 +1,7 @@
 /** What the user has typed, saved on every keystroke and therefore before it runs. */
 import { isProgramFamily, type Program } from '../../../../engine/contract/program.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
-import { EXERCISE_PREFIX, newWorkId } from '../../../common/store/work/items.ts';
+import { EXERCISE_PREFIX, findItem, newWorkId } from '../../../common/store/work/items.ts';
 
 export interface Draft extends Program {
   /** The source from which the edits started, or which was last run. */
@@ -26,7 +26,7 @@ export const programWork = openCollection<Draft>('program', {
     Number.isFinite(savedAt),
   summarize: ({ source }) => ({ title: declaredNameOf(source) }),
   linkOf: draftLink,
-  toFile: ({ source }) => ({ extension: '.js', text: source }),
+  toFile: ({ source }, id) => ({ name: findItem('program', id)?.name, extension: '.js', text: source }),
 });
 
 export const draftStore = programWork.store;
