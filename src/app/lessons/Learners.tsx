@@ -19,7 +19,7 @@ function describeAnswers(learner: string, { name }: Progress): string {
 export function ContinueBar({ learner }: { learner: Learner }): ReactNode {
   const { name } = learner.progress;
   return (
-    <div aria-live="polite">
+    <div className="lesson-doubt" aria-live="polite">
       {learner.isInDoubt && (
         <div className="lesson-continue" role="group" aria-label="Earlier answers">
           <strong>This browser has earlier answers.</strong>
