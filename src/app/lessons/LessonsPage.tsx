@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../document/links/fragment.ts';
 import { lessonLink, RESULTS_ID } from '../../teaching/lessons/links.ts';
@@ -52,11 +52,15 @@ function OpenedLesson(props: OpenedLessonProps): ReactNode {
 }
 
 /** The Lessons section. Its routes are formed in `lessons/links.ts`. */
-export function LessonsPage({ hash }: Route): ReactNode {
+export function LessonsPage({ hash, visit }: Route): ReactNode {
   const isPresenting = useStore(presentingStore);
   // "lessons/ID/PAGE" plays a lesson. In "lessons/edit/DRAFT", the last part is the draft's id.
   const { name, query } = splitFragment(hash);
   const [, id, page] = name.split('/');
+  const answers = query?.get('answers') ?? undefined;
+  // A link with answers opens its lesson anew, also if that is on screen.
+  const [broughtAt, setBroughtAt] = useState(visit);
+  if (answers !== undefined && broughtAt !== visit) setBroughtAt(visit);
   const isEditor = id === 'edit';
   const isLesson = Boolean(id) && !isEditor && id !== RESULTS_ID;
   const isPlayer = isLesson && page !== 'notes';
@@ -66,7 +70,7 @@ export function LessonsPage({ hash }: Route): ReactNode {
       {!id && <LessonList />}
       {isEditor && <Lazy key={page} load={loadEditor} props={{ id: page }} />}
       {id === RESULTS_ID && <Lazy load={loadResults} props={{}} />}
-      {isLesson && <OpenedLesson key={id} id={id} page={page} answers={query?.get('answers') ?? undefined} />}
+      {isLesson && <OpenedLesson key={`${broughtAt} ${id}`} id={id} page={page} answers={answers} />}
     </>
   );
 }

@@ -13,13 +13,19 @@ export function useProgress(progressKey: string): Progress {
   return useStore(progressWork.store, () => currentProgress(progressKey));
 }
 
-/** Calls `onArrive` when a link or a file opens the lesson, and when Present is pressed. Someone else may have come. */
+const isJustReloaded = (): boolean =>
+  routeStore.getState().visit === 1 &&
+  performance
+    .getEntriesByType('navigation')
+    .some((entry) => entry instanceof PerformanceNavigationTiming && entry.type === 'reload');
+
+/** Calls `onArrive` when the lesson is opened or returned to, and when Present is pressed. Someone else may have come. */
 function useArrivals(onArrive: () => void): void {
   const visit = useStore(routeStore, (route) => route.visit);
   const arrive = useEffectEvent(onArrive);
   useEffect(() => {
     const { hash } = location;
-    // A reload, and the browser's Back and Forward, come to an entry that has its mark.
+    // Within the lesson, the browser's Back and Forward come to an entry that has its mark.
     function checkEntry(): void {
       if (history.state?.isInLesson || location.hash !== hash) return;
       updateHistory('replaceState', { ...history.state, ...LESSON_ENTRY });
@@ -31,6 +37,13 @@ function useArrivals(onArrive: () => void): void {
     return () => removeEventListener('popstate', checkEntry);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- each navigation has its own entry
   }, [visit]);
+  // Back from elsewhere and a restored session also find the mark.
+  useEffect(() => {
+    if (!isJustReloaded()) arrive();
+    const checkReturn = ({ persisted }: PageTransitionEvent): void => (persisted ? arrive() : undefined);
+    addEventListener('pageshow', checkReturn);
+    return () => removeEventListener('pageshow', checkReturn);
+  }, []);
   useEffect(() => presentingStore.subscribe((isPresenting) => isPresenting && arrive()), []);
 }
 

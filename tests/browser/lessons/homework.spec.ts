@@ -77,6 +77,20 @@ test('a second student starts afresh, also in Present, and hands in only their o
   await expect(page.getByText('You predicted 0 of 2 correctly.')).toBeVisible();
 });
 
+test('Back into a lesson asks whose answers it shows', async ({ app, lab, page }) => {
+  await lab.open(linkTo(quiz('A', 'B')));
+  await app.press('Right');
+  await page.reload();
+  for (const elsewhere of [`${lab.address}#lessons`, 'about:blank']) {
+    await expect(app.group('Prediction')).toContainText('Correct: Right');
+    await expect(app.group('Earlier answers')).toBeHidden();
+    await page.goto(elsewhere);
+    await expect(app.group('Prediction')).toBeHidden();
+    await page.goBack();
+    await app.press('Continue');
+  }
+});
+
 test('a tab that was left open asks before it takes another tab’s student for its own', async ({
   app,
   lab,
@@ -296,6 +310,8 @@ test('an embedded lesson takes its answers and programs to a tab with other stor
   await expect(page.getByRole('link', { name: 'Take the tour' })).toBeVisible();
   await expect(page.getByText('Begun in this browser')).toBeHidden();
 
+  await page.goto(`${address}#${linkTo(lesson)}`);
+  await app.press('Right');
   await page.goto(href);
   await expect(program).toContainText('// Mine');
   await expect(page).toHaveURL(/\/2$/);
@@ -303,6 +319,15 @@ test('an embedded lesson takes its answers and programs to a tab with other stor
     { answer: 1 },
     { program: { source: expect.stringContaining('// Mine') } },
   ]);
+});
+
+test('the question whether to continue leaves a low slide its slider', async ({ app, lab, page }) => {
+  await page.setViewportSize({ width: 1280, height: 585 });
+  await lab.open('lessons/when-and-why/2');
+  await app.group('Your guess').getByRole('button').first().click();
+  await app.press('Present');
+  await expect(app.group('Earlier answers')).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Agents' }).first()).toBeInViewport({ ratio: 1 });
 });
 
 test('the tour keeps a guess and its place, and its ending counts the guesses', async ({
