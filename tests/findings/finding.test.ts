@@ -48,6 +48,7 @@ describe('figures and measures in a sentence', () => {
 
   it('gives a huge figure in words', () => {
     expect(formatReading(34_767_366_667)).toBe('35 billion');
+    expect(formatReading(85_658_900, 'tokens')).toBe('86 million tokens');
   });
 
   it.each([
