@@ -294,12 +294,16 @@ export function comparisonAt(system: OverviewSystem, agents: number): Playground
   if (!remedied || !system.remedy) return documentAt(system, agents);
   const { before, after } = system.remedy.runLabels;
   const document = documentAt(remedied, agents);
-  const own = Object.keys(system.remedy.settings).map((key) => `architecture.${key}`);
+  const scenario = scenarioAt(system, agents);
+  // A rate that both runs have stays shared, so that its slider moves both.
+  const own = Object.entries(system.remedy.settings)
+    .filter(([key, value]) => scenario.architecture?.[key] !== value)
+    .map(([key]) => `architecture.${key}`);
   return {
     ...document,
     view: { ...document.view, ...system.remedy.view, main: 'compare' },
     ...compareRuns({ scenario: document.scenario, commands: [], label: after }, [
-      { label: before, linked: true, scenario: scenarioAt(system, agents), commands: [], own },
+      { label: before, linked: true, scenario, commands: [], own },
     ]),
   };
 }
