@@ -45,7 +45,7 @@ describe('the headline', { timeout: 120_000 }, () => {
     const cuts = [5, 6, 7].map((agent): Command => ({ time: 0.1, do: 'isolate', agent }));
     const { text, seeds } = await headlineOf(tweak(withCommands('scale-free-gossip', ...cuts), 'agents', 12));
     expect(seeds).toBe(1);
-    expect(text).toMatch(/ and 75%/);
+    expect(text).toMatch(/coverage is 75%/);
   });
 
   it('says how far a rumour gets in a divided network, and not how long the run was', async () => {

@@ -85,6 +85,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
   {
     id: 'little-latency',
     label: 'Latency by Little’s law',
+    short: 'Little’s latency',
     unit: 's',
     help: 'Mean number of requests L in the system, divided by the rate of responses. It also counts the time of requests that are still waiting.',
     better: 'less',
