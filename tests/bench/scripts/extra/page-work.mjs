@@ -1,6 +1,7 @@
 /**
  * With 1,000 items and the list's code in the cache: the time from a click on Your work until its list is painted, and
- * from a click on Download all until the browser starts the download.
+ * from a click on Download all until the browser starts the download. Then a second browser opens that file, and
+ * starts with its items and with their backups.
  */
 import { describeLatencies, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
@@ -53,4 +54,32 @@ await withBrowser(async (bench) => {
     describeLatencies(downloads.sort((a, b) => a - b)),
     '≤ 1 s',
   );
+
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: 'Download all' }).click(),
+  ]);
+  const second = await newPage(bench);
+  const timeStarts = async () => {
+    const starts = [];
+    while (starts.length < OPENINGS) {
+      await second.reload();
+      await second.locator('.gallery a').first().waitFor();
+      starts.push(await second.evaluate(() => performance.now()));
+    }
+    return describeLatencies(starts.sort((a, b) => a - b));
+  };
+  await second.goto(`${bench.address}#examples`);
+  printRow('Page: a reload of Examples without items', await timeStarts(), '');
+  await second.getByRole('button', { name: 'Main menu' }).click();
+  await second.getByRole('button', { name: 'Your work' }).click();
+  const [chooser] = await Promise.all([
+    second.waitForEvent('filechooser'),
+    second.getByRole('button', { name: 'Open a file' }).click(),
+  ]);
+  const start = performance.now();
+  await chooser.setFiles(await download.path());
+  await second.locator('.work-rows li').first().waitFor();
+  printRow('Page: opening a file of 1,000 items', `${Math.round(performance.now() - start)} ms`, '≤ 1 s');
+  printRow('Page: a reload of Examples with 1,000 items', await timeStarts(), '≤ 1 s');
 });
