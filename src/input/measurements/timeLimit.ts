@@ -1,10 +1,10 @@
 /** Notices the runs in a user's own table that a time limit cut off, whose times would pass for results. */
-import { groups, max, median } from 'd3';
+import { groups, max, median, sort } from 'd3';
 import { formatNumber } from '../../engine/contract/format.ts';
 import { countOf, listSome, quote } from '../report.ts';
-import type { Choice } from './choose.ts';
+import type { TableChoice } from './choose.ts';
 import type { Column } from './columns.ts';
-import { kindFromName, kindOf } from './names.ts';
+import { isEndingName, isTimedOutName, kindFromName, kindOf } from './names.ts';
 import { detailOf, type MeasurementTable, type Reading, valuesOf, withValues } from './table.ts';
 
 /** With fewer other times, the largest may be the roundest by chance. */
@@ -13,7 +13,7 @@ const MIN_OTHER_TIMES = 3;
 const SURE_DIGITS = 2;
 
 export interface TimeLimit {
-  /** The rows of each point at which a run reached the limit. Its other runs are only the faster ones. */
+  /** The rows of each point at which a run reached the limit. */
   rows: ReadonlySet<number>;
   /** The evidence is enough to leave those rows out. */
   isSure: boolean;
@@ -28,7 +28,7 @@ function roundnessOf(value: number): number {
   return Number(exponent) - (digits.split('.').at(1)?.length ?? 0);
 }
 
-/** Whether the points of a curve that reached the limit come before all others, or after them. */
+/** Whether the lost rows of a curve come before all others, or after them. */
 function areAtOneEnd(reached: readonly boolean[]): boolean {
   const firstMiss = reached.indexOf(false);
   return (
@@ -38,20 +38,31 @@ function areAtOneEnd(reached: readonly boolean[]): boolean {
   );
 }
 
-const TIMED_OUT_NAME = /timed.?out/i;
-const ENDING_NAME = /timed.?out|status|outcome/i;
-
 /** A column that says how a run ended would set the lucky repeats apart from those that reached the limit. */
-const listSystems = (group: readonly string[]): string[] => group.filter((name) => !ENDING_NAME.test(name));
+const listSystems = (group: readonly string[]): string[] => group.filter((name) => !isEndingName(name));
 
 /** The rows that such a column marks as cut off, by a word or by a flag. */
 function listMarkedRows({ name, values, categories, cutOff = [] }: Column): number[] {
-  if (!TIMED_OUT_NAME.test(name)) return ENDING_NAME.test(name) ? cutOff : [];
+  if (!isTimedOutName(name)) return isEndingName(name) ? cutOff : [];
   const isSet = (value: number | null): boolean =>
     value !== null && (categories ? /^(?:true|yes)$/i.test(categories[value]) : value === 1);
   // Larger numbers count requests within a run.
   const isFlag = values.every((value) => categories !== undefined || (value ?? 0) <= 1);
   return isFlag ? values.flatMap((value, row) => (isSet(value) ? row : [])) : [];
+}
+
+type Values = Column['values'];
+
+/**
+ * A point is lost whole if one of its runs was cut off, because its other runs are only the faster ones. Returns the rows
+ * of such points that have a value, and their sizes as text. `keys` has the sizes, and then the columns of the systems.
+ */
+function findLostPoints(keys: readonly Values[], values: Values, cutOff: readonly number[]) {
+  const pointOf = (row: number): string => keys.map((key) => key[row]).join();
+  const points = new Set(cutOff.map(pointOf));
+  const rows = [...values.keys()].filter((row) => values[row] !== null && points.has(pointOf(row)));
+  const places = listSome(sort(new Set(rows.map((row) => Number(keys[0][row])))));
+  return { count: points.size, rows: new Set(rows), places };
 }
 
 /**
@@ -60,23 +71,21 @@ function listMarkedRows({ name, values, categories, cutOff = [] }: Column): numb
  */
 export function withoutCutOffPoints(columns: readonly Column[], { x, y, group = [] }: Reading): Column[] {
   const keys = [x, ...listSystems(group)].flatMap((key) => columns.filter(({ name }) => name === key));
-  const pointOf = (row: number): string => keys.map(({ values }) => values[row]).join();
   const marked = columns.flatMap(listMarkedRows);
   return columns.map((column) => {
     const { name, unit, values, categories, cutOff = [] } = column;
     const kind = kindFromName(name, unit);
     if (categories || keys.includes(column) || (name !== y && !kind)) return column;
-    const points = new Set([...cutOff, ...(kind === 'time' ? marked : [])].map(pointOf));
-    if (points.size === 0) return column;
-    const lost = new Set(
-      [...values.keys()].filter((row) => values[row] !== null && points.has(pointOf(row))),
+    const lost = findLostPoints(
+      keys.map((key) => key.values),
+      values,
+      kind === 'time' ? [...cutOff, ...marked] : cutOff,
     );
-    if (lost.size === 0) return column;
-    const places = listSome([...new Set([...lost].map((row) => Number(keys[0].values[row])))]);
-    const warning = `At ${x} = ${places}, some runs were cut off. They were left out with their repeats, since those that finished are the lucky ones.`;
+    if (lost.rows.size === 0) return column;
+    const warning = `At ${x} = ${lost.places}, some runs were cut off. They were left out with their repeats, since those that finished are the lucky ones.`;
     return {
       ...column,
-      values: values.map((value, row) => (lost.has(row) ? null : value)),
+      values: values.map((value, row) => (lost.rows.has(row) ? null : value)),
       warnings: [...column.warnings, warning],
     };
   });
@@ -91,35 +100,31 @@ export function findTimeLimit(table: MeasurementTable, { x, y, group = [] }: Rea
   const rows = [...times.keys()].filter((row) => sizes[row] !== null && times[row] !== null);
   const limit = max(rows, (row) => times[row]) ?? 0;
   const isCapped = (row: number): boolean => times[row] === limit;
-  const count = rows.filter(isCapped).length;
+  const capped = rows.filter(isCapped);
   const others = rows
     .filter((row) => times[row] && !isCapped(row))
     .map((row) => roundnessOf(Number(times[row])));
   const roundness = roundnessOf(limit);
-  if (count < 2 || others.length < MIN_OTHER_TIMES || others.some((other) => other >= roundness))
+  if (capped.length < 2 || others.length < MIN_OTHER_TIMES || others.some((other) => other >= roundness))
     return undefined;
 
+  const lost = findLostPoints([sizes, ...labels], times, capped);
   const curves = groups(
-    rows.toSorted((a, b) => Number(sizes[a]) - Number(sizes[b])),
+    sort(rows, (row) => sizes[row]),
     (row) => labels.map((label) => label[row]).join(),
-    (row) => sizes[row],
-  ).map(([, points]) => points.map(([, own]) => own));
-  if (!curves.every((points) => areAtOneEnd(points.map((own) => own.some(isCapped))))) return undefined;
-  const capped = curves.flat().filter((own) => own.some(isCapped));
+  );
+  if (!curves.every(([, own]) => areAtOneEnd(own.map((row) => lost.rows.has(row))))) return undefined;
   // One size may always take equally long.
-  const signs = [capped.length > 1, roundness - (median(others) ?? 0) >= SURE_DIGITS];
+  const signs = [lost.count > 1, roundness - (median(others) ?? 0) >= SURE_DIGITS];
   if (!signs.includes(true)) return undefined;
-  const pile = `${countOf(count, 'runs')} have a ${quote(y)} of exactly ${formatNumber(limit)}`;
-  const places = listSome([...new Set(capped.map(([row]) => Number(sizes[row])))]);
+  const pile = `${countOf(capped.length, 'runs')} have a ${quote(y)} of exactly ${formatNumber(limit)}`;
   return {
-    rows: new Set(capped.flat()),
+    rows: lost.rows,
     isSure: !signs.includes(false),
-    reason: `${pile}, which was taken as a time limit. They were left out with their repeats, at ${x} = ${places}.`,
+    reason: `${pile}, which was taken as a time limit. They were left out with their repeats, at ${x} = ${lost.places}.`,
     doubt: `${pile}, and were read as finished. If that is a time limit, remove all rows of their sizes.`,
   };
 }
-
-type TableChoice = Choice & { table: MeasurementTable };
 
 /** Chooses a copy of the value's column that lacks the limit's rows. The whole column stays as an alternative. */
 export function withoutTimedOut(

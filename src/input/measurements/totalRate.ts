@@ -5,7 +5,7 @@
 import { extent, mean } from 'd3';
 import { quote } from '../report.ts';
 import { conversionFactor } from '../tables/quantity.ts';
-import type { Choice } from './choose.ts';
+import type { Choice, TableChoice } from './choose.ts';
 import {
   AGENT_COUNT_NAME_SCORE,
   countsWork,
@@ -44,15 +44,13 @@ function measureGrowth(table: MeasurementTable, reading: Reading): { size: numbe
   return { size: largest / smallest, value: meanAt(largest) / meanAt(smallest) };
 }
 
-type RateChoice = Choice & { table: MeasurementTable };
-
 /** Adds a column of rates, and chooses it in place of the guessed value for this `reason`. */
 function chooseRate(
   table: MeasurementTable,
   { reading, ambiguities }: Choice,
   { name, rateAt }: { name: string; rateAt: (row: number) => number },
   reason: string,
-): RateChoice {
+): TableChoice {
   return {
     table: withValues(table, name, { kind: 'rate' }, rateAt),
     reading: { ...reading, y: name, kind: 'rate' },
@@ -109,7 +107,11 @@ function findGrowingWork(table: MeasurementTable, reading: Reading): string | un
   ]);
 }
 
-function readAsTaskRate(table: MeasurementTable, choice: Choice, namedWork?: string): RateChoice | undefined {
+function readAsTaskRate(
+  table: MeasurementTable,
+  choice: Choice,
+  namedWork?: string,
+): TableChoice | undefined {
   const { reading } = choice;
   const { x, y, kind } = reading;
   if (kind !== 'time' || detailOf(table, y).role || detailOf(table, y).kind || isPerItemName(y))
@@ -136,7 +138,7 @@ export function readAsTotalRate(
   table: MeasurementTable,
   choice: Choice,
   namedWork?: string,
-): RateChoice | undefined {
+): TableChoice | undefined {
   const { x, y, kind } = choice.reading;
   if (namedWork || kind !== 'rate' || !isPerAgentName(y) || sizeNameScore(x) < AGENT_COUNT_NAME_SCORE)
     return readAsTaskRate(table, choice, namedWork);
