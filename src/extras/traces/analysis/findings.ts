@@ -81,7 +81,7 @@ function humanWait({ steps }: Trace, { humanWait: value }: Timing): Result {
  * The index of the participant that delegates to the most other agents, or -1. In a trace without delegations, all
  * handoffs count.
  */
-export function findCoordinator({ participants, handoffs }: Trace): number {
+function findCoordinator({ participants, handoffs }: Trace): number {
   const delegations = handoffs.filter(({ kind }) => kind === 'delegation');
   const recipients = new Map<number, Set<number>>();
   for (const { from, to } of delegations.length > 0 ? delegations : handoffs)

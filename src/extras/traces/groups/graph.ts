@@ -17,7 +17,7 @@ export interface AgentGraph {
 }
 
 /** The merged graph keeps this many agents: those that appear in the most runs. */
-export const MAX_MERGED_AGENTS = 60;
+const MAX_MERGED_AGENTS = 60;
 
 function sumLinks(all: readonly AgentLink[]): AgentLink[] {
   const links = new Map<string, AgentLink>();

@@ -1,7 +1,7 @@
 /** The files of scores that the user adds to an import. Each is resolved to that import's runs when it is added. */
 import { createStore } from 'zustand/vanilla';
 import { errorText } from '../../../../engine/contract/values.ts';
-import { decodeText } from '../../../../input/decode.ts';
+import { readFileText } from '../../../../input/decode.ts';
 import { withContext } from '../../../../input/report.ts';
 import { isTableFileName, MAX_SCORE_BYTES } from '../../../../input/traceLimits.ts';
 import {
@@ -45,12 +45,7 @@ export const findScoredSource = (sources: readonly TraceSource[]): TraceSource |
 const scoresOf = ({ connection }: TraceSource): readonly MatchedScores[] =>
   groupingStore.getState().choices.get(connection)?.addedScores ?? [];
 
-async function readText(file: File): Promise<string> {
-  if (file.size > MAX_SCORE_BYTES)
-    throw new RangeError(`${file.name}: too large; expected at most ${MAX_SCORE_BYTES / 1e6} MB`);
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return withContext(file.name, () => decodeText(bytes));
-}
+const readText = (file: File): Promise<string> => readFileText(file, MAX_SCORE_BYTES);
 
 async function readScores(file: File): Promise<ScoreFile> {
   const text = await readText(file);
