@@ -9,8 +9,8 @@ const addresses = new Set(
     .flatMap((path) =>
       [...read(path).matchAll(/(?:`|\(\.\.\/)#([a-z][^` )]*)[`)]/g)].map(([, address]) => address),
     )
-    // "#modules" is an import's name in package.json.
-    .filter((address) => !PLACEHOLDER.test(address) && address !== 'modules'),
+    // "#modules" and "#readers" are names of imports in package.json.
+    .filter((address) => !PLACEHOLDER.test(address) && !['modules', 'readers'].includes(address)),
 );
 
 test('every address in the manual opens a page', { tag: '@all' }, async ({ lab, page }) => {

@@ -4,7 +4,7 @@ import { checkStateSize } from '../../engine/stateSize.ts';
 import type { Value } from '../../engine/contract/params.ts';
 import { parsing } from '../../engine/scenario/parse.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { normalizeScenario } from '../../input/scenario.ts';
+import { normalizeScenario } from '#readers';
 import { checkStudy } from './checkStudy.ts';
 import { resolveMetricId, hasMetric, studyMetricsOf, termsOf } from './metrics.ts';
 import { patched, valueAt } from './patched.ts';
