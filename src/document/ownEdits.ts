@@ -3,10 +3,10 @@ import type { PinnedRun, PlaygroundDocument } from '../content/schema/document.t
 import type { Value } from '../engine/contract/params.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { carryCommands } from './carriedCommands.ts';
-import { labelAfterOwnChange } from './givenLabels.ts';
+import { labelAfterChange } from './givenLabels.ts';
 import { optionOf, readOptionId } from './options.ts';
 import { listSettingsToOwn, wouldFollow } from './ownSettings.ts';
-import { type Catalog, withLiveValues, withValue } from './parameters.ts';
+import { type Catalog, withValue } from './parameters.ts';
 import { resizeCommands } from './resizing.ts';
 import { translateValues } from './sharedSettings.ts';
 
@@ -47,7 +47,7 @@ export function withOwnValues(
       ...run,
       scenario,
       commands,
-      label: labelAfterOwnChange(catalog, run, withLiveValues(scenario, commands)),
+      label: labelAfterChange(catalog, document, run, scenario),
       option: findRow(catalog, document, run, scenario),
     };
   });
@@ -66,7 +66,7 @@ export function withOwnScenario(
   const run = document.pinned[edited - 1];
   const changed = { scenario, commands: carryCommands(run, scenario, Infinity) };
   const own = [...new Set([...(run.own ?? []), ...listSettingsToOwn(catalog, changed, document)])];
-  const label = labelAfterOwnChange(catalog, run, scenario);
+  const label = labelAfterChange(catalog, document, { ...run, own }, scenario);
   const option = findRow(catalog, document, run, scenario);
   return document.pinned.with(edited - 1, { ...run, ...changed, own, label, option });
 }

@@ -1,10 +1,13 @@
 import { describe, expect, it } from 'vitest';
+import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { listChanges } from '../../src/document/changes.ts';
+import { runsOf } from '../../src/document/designs.ts';
 import { addRun } from '../../src/document/identity.ts';
 import { lineupOf, runLabels, runNotesOf } from '../../src/document/lineup.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
 import { loadLink } from '../../src/document/links/load.ts';
+import { documentToJson } from '../../src/document/links/savedFile.ts';
 import { withOwnValues } from '../../src/document/ownEdits.ts';
 import { blankDocument } from '../../src/document/presentation.ts';
 import { reviseDocument } from '../../src/document/revise.ts';
@@ -45,6 +48,71 @@ describe('an author’s name for a run', () => {
       controls: [],
     });
     expect(runLabels(catalog, editRival(playground!, { 'network.loss': 0.2 }))[1]).toBe('Packet loss 20%');
+  });
+
+  const { scenario } = findExample('quorums').document;
+  const stored = (label: string, pinned: object[]): PlaygroundDocument => {
+    const runs = pinned.map((run) => ({ scenario, commands: [], ...run }));
+    return loadLink(encodeLink({ scenario, commands: [], view: {}, label, pinned: runs })).document;
+  };
+  const quorum = (write: number, read: number) => ({
+    ...scenario,
+    protocol: { ...scenario.protocol, write, read },
+  });
+
+  it('goes with a size that a rival has for itself', () => {
+    const { playground } = fromExample('gossip', {
+      label: 'Many',
+      pinned: { Few: { own: ['agents'], agents: 4 } },
+      views: ['compare'],
+      controls: ['agents'],
+    });
+    expect(runLabels(catalog, tweak(playground!, 'agents', 3))).toEqual(['3 agents', 'Few']);
+  });
+
+  it('does not depend on its words', () => {
+    const two = stored('2 copies', [{ label: 'Larger', linked: true, scenario: quorum(3, 2) }]);
+    expect(runLabels(catalog, tweak(two, 'protocol.read', 1))).toEqual(['2 copies', 'Larger']);
+    expect(runLabels(catalog, tweak(two, 'protocol.write', 4))).toEqual(['Write quorum W 4', 'Larger']);
+  });
+
+  it('goes when the run follows a setting that a third design has for itself', () => {
+    const three = stored('W=2 R=2', [
+      { label: 'W=3 R=2', linked: true, scenario: quorum(3, 2) },
+      { label: 'W=3 R=3', linked: true, scenario: quorum(3, 3) },
+    ]);
+    const labels = tweak(three, 'protocol.read', 1).pinned.map(({ label }) => label);
+    expect(labels).toEqual([undefined, 'W=3 R=3']);
+  });
+
+  it('outlasts only another seed if the run is alone', () => {
+    const alone = stored('5 agents', []);
+    expect(reviseDocument(catalog, alone, { ...alone.scenario, seed: 9 }).label).toBe('5 agents');
+    expect(tweak(alone, 'agents', 7).label).toBeUndefined();
+  });
+
+  it('goes from a stored kept run that follows the size only if it quotes that size', () => {
+    const kept = ['5 agents', 'Baseline'].map((label) => ({ label, scenario: quorum(3, 3) }));
+    const { pinned } = tweak(stored('Mine', kept), 'agents', 7);
+    expect(pinned.map(({ label, scenario }) => [label, scenario.agents])).toEqual([
+      [undefined, 7],
+      ['Baseline', 7],
+    ]);
+  });
+
+  it('goes with a shared parameter that a stored label states', () => {
+    const two = stored('Read 2', [{ label: 'Larger', linked: true, scenario: quorum(3, 2) }]);
+    expect(tweak(two, 'network.loss', 0.3).label).toBe('Read 2');
+    expect(tweak(two, 'protocol.read', 1).label).toBeUndefined();
+    expect(documentToJson(two)).not.toHaveProperty('quoted');
+  });
+
+  it('has a number in an example only if the example names its runs from their settings', () => {
+    const counted = examples.filter(({ document }) =>
+      runsOf(document).some(({ label = '' }) => /\b\d/.test(label)),
+    );
+    expect(counted.length).toBeGreaterThan(0);
+    expect(counted.filter(({ nameRun }) => !nameRun).map(({ id }) => id)).toEqual([]);
   });
 });
 

@@ -51,7 +51,18 @@ const liveAndSummary = ({ compared, main, panel }: ViewSettings, summaryPanel = 
 ];
 
 function defineExample(spec: ExampleSpec): Example {
-  const { id, listing, source, title, question, description, summary, keywords, ...behaviour } = spec;
+  const {
+    id,
+    listing,
+    source,
+    title,
+    question,
+    description,
+    describesTopology,
+    summary,
+    keywords,
+    ...behaviour
+  } = spec;
   const { answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat, ...content } =
     behaviour;
   const {
@@ -85,7 +96,7 @@ function defineExample(spec: ExampleSpec): Example {
     : view;
   const viewWithCurve = { ...opening, scaling: { tile: true, ...view.scaling } };
   return {
-    ...{ id, listing, source, title, question, description, summary, keywords },
+    ...{ id, listing, source, title, question, description, describesTopology, summary, keywords },
     ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat },
     document: {
       example: id,

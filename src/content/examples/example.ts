@@ -65,6 +65,8 @@ export interface Example {
   question: string;
   /** Sets the scene in plain words. It claims no result, so it still holds after a parameter has changed. */
   description: string;
+  /** The description is about the example's topology, so another topology's summary replaces it. */
+  describesTopology?: boolean;
   /** The finding with the settings as they ship, for the gallery. */
   summary: string;
   /** Answers `question` at the user's settings. */

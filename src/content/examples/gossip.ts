@@ -60,6 +60,7 @@ export const gossipExamples: Example[] = defineExamples([
     question: 'How fast does a rumour cross a network with hubs?',
     description:
       'Every round, each agent that knows the rumour tells neighbours at random. Hubs have many neighbours.',
+    describesTopology: true,
     summary:
       'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
     answer: { word: wordHubs },

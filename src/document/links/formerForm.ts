@@ -18,6 +18,7 @@ function withoutIdentity<Run extends PinnedRun>(run: Run): Run {
     name: undefined,
     colour: undefined,
     own: undefined,
+    quoted: undefined,
   };
 }
 

@@ -16,6 +16,8 @@ export interface Proposal {
   process: Process;
   /** Default: the visitor's. */
   agents?: number;
+  /** It is the row for twice the agents, which every list ends with. */
+  isDoubling?: boolean;
 }
 
 export function changeStep(process: Process, index: number, values: Partial<Step>, short: string): Proposal {

@@ -85,7 +85,10 @@ function listChanges(finding: ProcessFinding): Proposal[] {
     shortSize > agents + 1 && resize(process, shortSize, `Run ${countAgents(shortSize)}`),
     speedUp(longest),
   ].flatMap((change) => change || []);
-  const doubling = 2 * agents <= MAX_PROCESS_AGENTS ? [resize(process, 2 * agents, 'Twice the agents')] : [];
+  const doubling =
+    2 * agents <= MAX_PROCESS_AGENTS
+      ? [{ ...resize(process, 2 * agents, 'Twice the agents'), isDoubling: true }]
+      : [];
   return [...changes.slice(0, MAX_CHANGES - doubling.length), ...doubling];
 }
 

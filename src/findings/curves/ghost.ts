@@ -5,7 +5,7 @@ import { nameEarlier } from '../../document/shortNames.ts';
 import { plotOf, type ScalingSetup } from '../points/setup.ts';
 
 /** What `earlier` had instead, apart from the settings that only choose a point or a line. */
-function listChanges(earlier: ScalingSetup, present: ScalingSetup): Difference[] {
+export function listGhostChanges(earlier: ScalingSetup, present: ScalingSetup): Difference[] {
   const { catalog, axis, document, variants } = present;
   const [before, now] = [earlier.document, document].map((run) => withLiveValues(run.scenario, run.commands));
   const choosesLine = (path: string): boolean => variants.some(({ choice = {} }) => path in choice);
@@ -31,7 +31,7 @@ export function followGhost(
 ): ScalingSetup | undefined {
   if (!hasSameLines(previous, next)) return undefined;
   const pathsOf = (a: ScalingSetup, b: ScalingSetup): string =>
-    String(listChanges(a, b).map(({ path }) => path));
+    String(listGhostChanges(a, b).map(({ path }) => path));
   const moved = pathsOf(previous, next);
   const isSameControl = ghost !== undefined && pathsOf(ghost, previous) === moved;
   return moved === '' || isSameControl || !isFinished(previous) ? ghost : previous;
@@ -42,5 +42,5 @@ export function describeGhost(ghost: ScalingSetup, present: ScalingSetup): strin
   const { display, pinned } = present.document;
   if (pinned.some(({ linked }) => !linked)) return undefined;
   const settings = withLiveValues(ghost.document.scenario, ghost.document.commands);
-  return nameEarlier(present.catalog, display, settings, listChanges(ghost, present));
+  return nameEarlier(present.catalog, display, settings, listGhostChanges(ghost, present));
 }

@@ -10,6 +10,7 @@ import { findProgramProblem } from '../../../engine/programs.ts';
 import { designsOf, detachCurrentRun, isTicked, locateDesigns, runsOf, withRuns } from '../../designs.ts';
 import { completeRun } from '../../identity.ts';
 import type { Catalog } from '../../parameters.ts';
+import { withQuotedSettings } from './quotedSettings.ts';
 
 const isComplete = ({ design, colour, own }: PinnedRun): boolean =>
   design !== undefined && colour !== undefined && own !== undefined;
@@ -106,5 +107,5 @@ export function withRunIds(stored: PlaygroundDocument): PlaygroundDocument {
   );
   const modules = incomplete.length > 0 ? describeModules(document) : [];
   for (const position of incomplete) document = completeRun(modules, document, position);
-  return withNotesById(document);
+  return withNotesById(withQuotedSettings(document, () => describeModules(document)));
 }

@@ -63,9 +63,7 @@ export function WhatWouldHelp(): ReactNode {
   // The fix has a colour only where it has a line.
   const fixLabel = curve?.hasFix ? finding?.fix?.label : undefined;
   // The forecast answers that question from measurements.
-  const gains = (help?.gains ?? []).filter(
-    ({ change }) => !comparison?.forecast || change.label !== 'Twice the agents',
-  );
+  const gains = (help?.gains ?? []).filter(({ change }) => !comparison?.forecast || !change.isDoubling);
   const caption = help && finding ? describePresent(help, finding) : !error && 'Measuring…';
   const benefitOf = ({ share = 0 }: Gain): number => Math.max(0, isTime ? -share : share);
   const longest = Math.max(1, ...gains.map(benefitOf));

@@ -19,6 +19,8 @@ interface Variation {
   changes?: Changes;
   commands?: readonly Command[];
   label?: string;
+  /** For a run that is alone, the settings that its label is about. */
+  own?: readonly string[];
   /** Replaces the example's pinned runs, by label, each with the settings that define it. Without it they are kept only if the scenario is unchanged. */
   pinned?: Record<string, Changes & { own: readonly string[] }>;
   /** Keeps the example's pinned runs in spite of `changes`, which they get too. */
@@ -96,14 +98,16 @@ function buildStage(id: string, variation: Variation, designs: readonly PinnedRu
   const compared = views.includes('compare') ? inherited.compared : undefined;
   const view = { ...inherited, compared, main: views[0], controls, ...variation.view };
   const display = displayOfStep(document, controls);
-  const [first, ...rivals] = [{ label, scenario, commands }, ...pinned].map((run: PinnedRun) => {
-    const design = run.label === undefined ? designs.at(0) : designs.find((one) => one.label === run.label);
-    return {
-      ...run,
-      design: design?.design,
-      own: [...new Set([...(design?.own ?? []), ...(run.own ?? [])])],
-    };
-  });
+  const [first, ...rivals] = [{ label, scenario, commands, own: variation.own }, ...pinned].map(
+    (run: PinnedRun) => {
+      const design = run.label === undefined ? designs.at(0) : designs.find((one) => one.label === run.label);
+      return {
+        ...run,
+        design: design?.design,
+        own: [...new Set([...(design?.own ?? []), ...(run.own ?? [])])],
+      };
+    },
+  );
   const runs = compareRuns(first, rivals, 1 + rivals.findIndex((run) => run.label === winner));
   const notes = display?.runNotes && { runNotes: moveNotes(display.runNotes, [runs, ...runs.pinned]) };
   return {

@@ -4,7 +4,7 @@ import { fromExample } from './fromExample.ts';
 
 const voteViews = ['environment', 'stage', 'charts'] as const;
 const voteView = { charts: ['environment.stepsRight', 'environment.tokens'], duration: 3000, window: 0 };
-const single = { 'Single agent': { own: ['agents'], agents: 1 } };
+const single = { 'Single agent': { own: ['agents', 'architecture.voting'], agents: 1 } };
 /** Tasks of mixed difficulty, on which one agent is right about half of the time. */
 const mixedTasks = { environment: { ...taskStream, steps: 3 }, population: undefined };
 /** Wrong answers that mostly differ, so that the right one can win without a majority. */

@@ -63,6 +63,7 @@ export const services: BuiltInLesson = {
             architecture: { allocation: 'even' },
           },
           label: 'Microservices',
+          own: ['architecture'],
           views,
           controls: ['architecture.allocation', 'agents'],
           view: { start: 5, pace: 2, charts: ['environment.sojourn'] },

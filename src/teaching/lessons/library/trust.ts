@@ -119,6 +119,7 @@ export const trust: BuiltInLesson = {
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.2 } },
           label: 'Ten voters',
+          own: ['agents', 'architecture.voting'],
           views: ['environment', 'network'],
           controls: ['population.dishonest'],
           view: { time: 5, pace: 12, charts: undefined },
@@ -140,6 +141,7 @@ export const trust: BuiltInLesson = {
         ...fromExample('trust', {
           changes: { population: { dishonest: 0.4 }, remedies: [{ id: 'quarantine', below: 0.05 }] },
           label: 'Ten voters',
+          own: ['agents', 'architecture.voting'],
           views,
           controls: ['remedies.0.below', 'remedies.0.tasks'],
           view: {
