@@ -16,15 +16,19 @@ interface Currency {
   isPerRound?: boolean;
 }
 
-export const CURRENCIES: readonly Currency[] = [
+const CURRENCIES: readonly Currency[] = [
   { metric: 'environment.tokens', noun: 'tokens' },
+  { metric: 'environment.cost', noun: 'cost' },
   { metric: 'architecture.cost', noun: 'machine time' },
   { metric: 'world.sent', noun: 'messages', isPerRound: true },
 ];
 
 /** In the order of preference. */
-const listCurrencies = ({ cost }: TrialSetup): readonly Currency[] =>
-  cost ? [{ metric: cost.id, noun: inSentence(cost.label) }, ...CURRENCIES] : CURRENCIES;
+function listCurrencies({ cost, measure }: TrialSetup): readonly Currency[] {
+  const all = cost ? [{ metric: cost.id, noun: inSentence(cost.label) }, ...CURRENCIES] : CURRENCIES;
+  // The measure itself would only repeat the gain.
+  return all.filter(({ metric }) => metric !== measure.metric);
+}
 
 const listRoundCounters = ({ catalog }: TrialSetup, scenario: Scenario): string[] =>
   modulesOf(catalog, scenario).flatMap(({ path, description }) =>

@@ -7,7 +7,7 @@ import { applySettings } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
 import { isBetter } from '../../../src/findings/judge.ts';
 import { listCandidates } from '../../../src/findings/why/candidates.ts';
-import { wordPrice } from '../../../src/findings/why/price.ts';
+import { listPriceMetrics, wordPrice } from '../../../src/findings/why/price.ts';
 import { findRemedies } from '../../../src/findings/why/remedies.ts';
 import { setUpTrials } from '../../../src/findings/why/scenarioTrials.ts';
 import type { Trial, TrialRunner, TrialSetup } from '../../../src/findings/why/trials.ts';
@@ -145,6 +145,17 @@ describe('the price', () => {
     const now = { 'world.sent': 100, 'protocol.rounds': 10, 'environment.tokens': 100 };
     expect(wordPrice(setup, spend(now), spend(means))).toBe(words);
     expect(wordPrice(setup, spend(now, [null]), spend(means))).toBeUndefined();
+  });
+
+  it('of checking notes is the cost of the checks, and not the messages that they save', async () => {
+    const rewritten = { agents: 4, 'environment.rewrites': true };
+    const { runner, setup } = await prepare(changeExample('shared-notebook', rewritten));
+    const metrics = listPriceMetrics(setup, setup.present);
+    const checked = applySettings(setup.present, { set: { 'environment.checks': true } });
+    const [now, remedy] = await Promise.all(
+      [setup.present, checked].map((scenario) => setup.run(runner, scenario, { seeds: 2, metrics })),
+    );
+    expect(wordPrice(setup, now!, remedy!)).toMatch(/^\d+% more cost$/);
   });
 
   it('of runs to a goal counts all their messages, since a remedy may change what a round is', async () => {
