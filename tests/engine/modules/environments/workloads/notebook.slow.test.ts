@@ -115,6 +115,16 @@ describe('what the page shows', () => {
     expect(new Set(wrong.slice(0, count))).toEqual(new Set([wrongFirst]));
   });
 
+  it.each([
+    [0.1, 0.05, /^One bad rewrite/],
+    [0.1, 0.2, /may spoil or mend/],
+    [0.7, 0.05, /^One good rewrite/],
+  ])('says what rewrites do to %d wrong first notes if %d of them mend', (wrongFirst, mends, text) => {
+    const { data, seek } = drive(scenarioOf(3, { wrongFirst, mends, rewrites: true }));
+    seek(1);
+    expect(data.scenesAt(1)[0]).toMatchObject({ note: { text: expect.stringMatching(text) } });
+  });
+
   it('has a note in every notebook once it has arrived, and not before', () => {
     const { data, seek } = drive(scenarioOf(3, { kinds: 100, wrongFirst: 1, unaided: 1 }));
     function notebooksAt(time: number) {

@@ -27,9 +27,16 @@ function nameCause(state: NotebookState, host: Host, values: Values): FlowNote {
       text: isFull ? 'Together they have already filled the notebook' : 'One agent’s note teaches the rest',
     };
   }
-  return values.spoils > values.mends
-    ? { text: 'One bad rewrite spoils the note for everyone', isBad: true }
-    : { text: 'One good rewrite mends the note for everyone' };
+  return nameEffectOfRewrites(values);
+}
+
+/** Most notes are usually right, so rewrites may spoil more of them than they mend even if mending is the likelier. */
+function nameEffectOfRewrites({ wrongFirst, spoils, mends }: Values): FlowNote {
+  const decay = (1 - wrongFirst) * spoils - wrongFirst * mends;
+  if (decay < 0) return { text: 'One good rewrite mends the note for everyone' };
+  if (decay > 0 && spoils >= mends)
+    return { text: 'One bad rewrite spoils the note for everyone', isBad: true };
+  return { text: 'A rewrite may spoil or mend the note for everyone' };
 }
 
 export function notebooksScene(state: NotebookState, host: Host, values: Values): FlowScene {
