@@ -5,13 +5,24 @@ import { trialRunnerFor } from '../../src/node/generate/exampleLists.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { findExample } from '../app/playground/tweaks.ts';
 
-it('gives 256 users of one server the latency of Little’s law, although the run is shorter than that', async () => {
-  const { document: example } = findExample('how-far');
-  const document = { ...example, view: { ...example.view, scaling: { measure: 'latency' } } };
-  const setup = await runnerFor(document).setUp(document);
-  const runner = trialRunnerFor(document);
-  const results = await Promise.all(scalingStudies(setup, [1]).map((study) => runner.measure(study)));
-  const curves = simulatedCurves(setup, results);
-  expect(curves).toHaveLength(3);
-  for (const curve of curves) expect(meanAt(curve, 1)! / (256 * 0.1)).toBeCloseTo(1, 1);
-});
+/** By Little's law, for 256 users of one server that takes 0.1 s. */
+const MEAN = 25.6;
+/** A response waits for 256 exponential service times, whose sum is nearly normal. */
+const DEVIATION = 1.6;
+
+it.each([
+  ['latency', MEAN],
+  ['p99', MEAN + 2.33 * DEVIATION],
+  ['environment.p50', MEAN],
+  ['environment.latency-queueing', MEAN - 0.1],
+])(
+  'reads %s of a closed loop at its settled queue, although the example is shorter',
+  async (measure, seconds) => {
+    const { document: example } = findExample('how-far');
+    const document = { ...example, pinned: [], view: { ...example.view, scaling: { measure } } };
+    const setup = await runnerFor(document).setUp(document);
+    const [study] = scalingStudies(setup, [1]);
+    const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
+    expect(meanAt(curve, 1)! / seconds).toBeCloseTo(1, 1);
+  },
+);

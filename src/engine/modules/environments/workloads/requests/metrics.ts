@@ -83,15 +83,12 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     read: ({ sojournSeconds, answered }) => ratio(sojournSeconds, answered),
   },
   {
-    id: 'little-latency',
-    label: 'Latency by Little’s law',
-    short: 'Little’s latency',
-    unit: 's',
-    help: 'Mean number of requests L in the system, divided by the rate of responses. It also counts the time of requests that are still waiting.',
-    better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ occupancyIntegral, occupancyUpdatedAt, open, answered }, { now }) =>
-      ratio(occupancyIntegral + open.size * (now - occupancyUpdatedAt), answered),
+    id: 'per-user',
+    label: 'Responses per user',
+    unit: '',
+    help: 'Mean number of responses that each of a fixed number of users has had.',
+    read: ({ answered }, _host, { arrivals, users }) =>
+      arrivals === 'closed' ? answered / users : Number.NaN,
   },
   {
     id: 'p50',

@@ -5,7 +5,7 @@
  */
 import type { Scaling, ScalingMeasure } from '../../../../contract/scaling.ts';
 import type { Scenario } from '../../../../contract/scenario.ts';
-import { windowSeconds } from './metrics.ts';
+import { requestMetrics, windowSeconds } from './metrics.ts';
 import type { Values } from './params.ts';
 
 /** Without a deadline, the latency limit is this many times a request's work. */
@@ -15,6 +15,8 @@ const MAX_MISSED_PERCENT = 5;
 const RUN_FACTOR = 50;
 /** A closed-loop run lasts this many times a request's work, or a tenth as many think times if that is longer. */
 const CLOSED_RUN_FACTOR = 4 * RUN_FACTOR;
+/** A user's first response has on average half the usual wait, which lowers the mean of this many by 2%. */
+const RESPONSES_PER_USER = 25;
 /** The search for the highest load starts at this utilization of the machines. */
 const FIRST_SEARCH_LOAD = 0.55;
 
@@ -25,12 +27,33 @@ const RECOVERY_LOADS = { from: 0.1, to: 0.5 };
 const workOf = ({ services }: Values): number =>
   services.flat().reduce((sum, seconds) => sum + seconds, 0) || 1;
 
+const closedRunSeconds = (values: Values): number =>
+  CLOSED_RUN_FACTOR * Math.max(workOf(values), values.thinkSeconds / 10);
+
+/**
+ * The users of a closed loop start at an empty queue, so a run of a fixed length may end before any response has had
+ * the full wait. Whatever is measured over the responses therefore waits until every user has had many.
+ */
+function waitForSteadyState(values: Values): Partial<ScalingMeasure> {
+  if (values.arrivals !== 'closed' || values.limit > 0) return {};
+  return {
+    until: {
+      metric: 'environment.per-user',
+      label: 'Responses per user',
+      direction: 'atLeast',
+      value: RESPONSES_PER_USER,
+      everySeconds: closedRunSeconds(values) / 10,
+    },
+    missing: 'too few requests are answered',
+  };
+}
+
 /**
  * In a closed loop, the measured throughput. With open arrivals, a search for the highest request rate that
  * still meets the latency limit.
  */
 function throughputMeasure(values: Values): ScalingMeasure {
-  const { arrivals, deadlineSeconds, thinkSeconds } = values;
+  const { arrivals, deadlineSeconds } = values;
   const work = workOf(values);
   const common = {
     id: 'throughput',
@@ -41,12 +64,7 @@ function throughputMeasure(values: Values): ScalingMeasure {
   } as const;
   if (arrivals === 'closed') {
     const help = 'Requests served per second for a fixed number of users.';
-    return {
-      ...common,
-      label: 'Throughput',
-      help,
-      until: CLOSED_RUN_FACTOR * Math.max(work, thinkSeconds / 10),
-    };
+    return { ...common, label: 'Throughput', help, until: closedRunSeconds(values) };
   }
   // The default limit is rounded to milliseconds, because it appears in the help text.
   const latencyLimit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
@@ -137,15 +155,16 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
 
 export function requestScaling(values: Values, scenario: Scenario): Scaling {
   const isOpen = values.arrivals !== 'closed';
+  const steadyState = waitForSteadyState(values);
   const latency = {
     unit: 's',
     kind: 'time',
     breakdown: 'latency',
     missing: 'no request is answered',
+    ...steadyState,
   } as const;
   const help = 'At the scenario’s own load.';
-  // All users of a closed loop start at an empty queue, so a run may end before any response has had the full wait.
-  const meanLatency = isOpen ? 'environment.sojourn' : 'environment.little-latency';
+  const ofResponses = requestMetrics.filter(({ count, percentile }) => count ?? percentile);
   return {
     sizes: isOpen ? [3, 36] : [1, 64],
     work: isOpen
@@ -169,7 +188,8 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
       throughputMeasure(values),
       ...(isOpen ? [perMachineMeasure(values)] : []),
       { id: 'p99', label: 'p99 latency', help, metric: 'environment.p99', ...latency },
-      { id: 'latency', label: 'Mean latency', help, metric: meanLatency, ...latency },
+      { id: 'latency', label: 'Mean latency', help, metric: 'environment.sojourn', ...latency },
     ],
+    refine: Object.fromEntries(ofResponses.map(({ id }) => [`environment.${id}`, steadyState])),
   };
 }
