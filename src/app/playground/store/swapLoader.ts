@@ -65,6 +65,10 @@ export class SwapLoader {
     if (lacksPins) pins = await openMissingPins(changedPins, pins, { signal, horizon });
 
     const sessions = [current, ...pins.filter((pin) => pin !== undefined)];
+    // A slow run can take seconds over one request, so a cancelled swap does not wait for the answer to close it.
+    const close = (): void => sessions.forEach((session) => session.close());
+    if (signal.aborted) close();
+    signal.addEventListener('abort', close);
     // The time is found anew after each wait, because the clock may have moved meanwhile.
     const findTime = (): number => findSwapTime(start, readPlayhead(this.state, clock), document, current);
     const areNear = sessions.every((session) => ready.isNear(session, findTime()));
@@ -73,7 +77,7 @@ export class SwapLoader {
       await catchUp(sessions, findTime(), performance.now() - beganAt);
     if (thumbPainted) await thumbPainted;
 
-    if (signal.aborted) for (const session of sessions) session.close();
+    signal.removeEventListener('abort', close);
     signal.throwIfAborted();
     show({ sessions: [current, ...pins], time: findTime(), state: { document, report } });
   }
