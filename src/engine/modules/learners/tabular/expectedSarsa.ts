@@ -7,7 +7,13 @@ import { tdErrorMetric } from '../shared/runningMean.ts';
 import { backUp, type BackupTable, createBackupTable } from './backup.ts';
 import { expectedSarsaPictures, observeBackup } from './backupScenes.ts';
 
-const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
+const params = {
+  ...qTableParams,
+  tables,
+  ...rlParams,
+  shares: sharingParam('experience', 'episode', 'policy'),
+  shareEvery,
+};
 
 /** Expected SARSA: Q(S, A) ← Q(S, A) + α [R + γ Σ π(a|S′) Q(S′, a) − Q(S, A)]. */
 export const expectedSarsa = defineRlLearner<typeof params, BackupTable>({

@@ -9,7 +9,13 @@ import { sarsaPictures } from './backupScenes.ts';
 import { createSelections, NO_ACTION, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 import { hasExplored } from './selectionLog.ts';
 
-const params = { ...qTableParams, tables, ...rlParams, shares: sharingParam('policy'), shareEvery };
+const params = {
+  ...qTableParams,
+  tables,
+  ...rlParams,
+  shares: sharingParam('experience', 'episode', 'policy'),
+  shareEvery,
+};
 
 type Memory = BackupTable & OnPolicyTable;
 
@@ -65,6 +71,12 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     if (!step.done) memory.nextAction[agent] = nextAction;
     const nextValue = step.terminal ? 0 : memory.q[qRow(memory, agent, step.next) + nextAction];
     return backUp(memory, context, agent, step, nextValue);
+  },
+  // A′ comes from the receiver's own policy, so its values stay on-policy whoever took A. It is never taken.
+  updateFromPeer(memory, context, agent, step) {
+    if (step.terminal) return backUp(memory, context, agent, step, 0);
+    const nextAction = qTableHooks.selectAction(memory, context, agent, step.next);
+    return backUp(memory, context, agent, step, memory.q[qRow(memory, agent, step.next) + nextAction]);
   },
   ...sarsaPictures,
   hasExplored,

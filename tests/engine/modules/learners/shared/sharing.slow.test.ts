@@ -188,6 +188,20 @@ describe('peer counts', () => {
   });
 });
 
+it.each(['sarsa', 'expected-sarsa'])('%s stays on-policy when it replays shared episodes', (id) => {
+  const cliff = { id: 'grid-world', board: 'cliff' };
+  /** The first agent's value of going right along the cliff's edge, after the first step up. */
+  function valueAtEdge(learner: string): number {
+    const values = { id: learner, alpha: 0.1, gamma: 1, epsilon: 0.2, shares: 'episode' };
+    const world = run(rlScenario(cliff, { ...values, roundSeconds: 0.1 }), 1000);
+    expect(rlState(world).peerUpdates[0]).toBeGreaterThan(1000);
+    return learnerMemory<QTable>(world).q[4 * 25 + 1];
+  }
+  // Q-learning's value is that of the shortest path. An on-policy value includes the falls.
+  expect(valueAtEdge('q-learning')).toBeCloseTo(-11, 0);
+  expect(valueAtEdge(id)).toBeLessThan(-15);
+});
+
 describe('divergence', () => {
   const bootstrappingLearners = [
     'q-learning',
