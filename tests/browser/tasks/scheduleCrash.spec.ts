@@ -56,6 +56,15 @@ test('a crash is scheduled, shown in advance, moved, and happens at its new time
 test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 844 }, hasTouch: true });
 
+  test('a button counts the actions while Try has the timeline’s place', async ({ playground, page }) => {
+    await playground.openExample('raft');
+    const count = playground.button('1 action on the timeline');
+    await expect(count).toBeHidden();
+    await page.getByRole('button', { name: /crash the leader/i }).tap();
+    await count.tap();
+    await expect(page.getByRole('table', { name: 'On the timeline' })).toContainText(/leader/);
+  });
+
   test('a fault is moved by touch, and the link keeps its new time', { tag: '@all' }, async ({
     playground,
     page,
