@@ -37,13 +37,8 @@ export const findAction = (
 export const nameAction = (action: Command): string => (action.do === 'crash' ? 'the crash' : 'your action');
 
 /** "Without your actions", as a remark on means over several runs. Undefined if they leave out nothing of the user's. */
-export function remarkOnActions(document: PlaygroundDocument): string | undefined {
-  const actions = runsOf(document).flatMap((run) => actionsOf(document, run));
-  if (actions.length === 0) return undefined;
-  // A drawing that holds from the start looks like a setting, so nobody would take it for one of their actions.
-  if (!actions.some((one) => one.do === 'place')) return 'without your actions';
-  return `without your drawing${actions.every((one) => one.do === 'place') ? '' : ' and actions'}`;
-}
+export const remarkOnActions = (document: PlaygroundDocument): string | undefined =>
+  findAction(document) && 'without your actions';
 
 /** The same in a sentence, or an empty text. */
 export function noteActions(document: PlaygroundDocument): string {

@@ -7,6 +7,7 @@ import { withSliderLabel } from './markers.ts';
 import { type Catalog, findParameter, modulesOf } from './parameters.ts';
 import { describeSwitching, switchValue } from './switches.ts';
 import { capitalize } from './format.ts';
+import { MAX_QUOTED_LENGTH } from './quantity.ts';
 import { nameLimit } from './settingNames.ts';
 
 /** A longer name of a module or a setting is shortened, if it can be. */
@@ -62,7 +63,9 @@ export function nameSetting(
     return namePresence(nameLimit(limit), value !== 0);
 
   const [label, shown] = withSliderLabel(text, difference, display).split(' = ');
-  if (shown === undefined) return label;
+  // A text such as a map is too long to quote.
+  if (shown === undefined || (param.kind === 'text' && String(value).length > MAX_QUOTED_LENGTH))
+    return label;
   const counted =
     param.kind === 'number' && (param.integer || label.includes(' per '))
       ? nameCount(label, shown)

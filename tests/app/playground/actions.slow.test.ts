@@ -19,8 +19,9 @@ import { durationOf } from '../../../src/document/duration.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { exampleLink } from '../../../src/document/links/exampleLink.ts';
 import { markersOf } from '../../../src/document/markers.ts';
-import { findAction, remarkOnActions } from '../../../src/document/settle.ts';
+import { findAction } from '../../../src/document/settle.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import { openTrials } from '../../findings/why/open.ts';
 import { stubWorkers } from './inThreadWorkers.ts';
 import { findExample } from './tweaks.ts';
 
@@ -151,14 +152,27 @@ describe('a drawing', () => {
   const walls = { do: 'place', cells: [4, 13], value: 'wall' } as const;
   const drawing = `${'#.'.repeat(24)}#`;
 
-  it.each([showModule, combineModule])('is there from the start for another learner: %o', async (choose) => {
+  /** The maze of both examples, with those walls. */
+  const map = '....#..#G/..#.#..#./S.#....#./..#....../.....#.../.........';
+  const drawn = { scenario: { environment: { board: 'own', map } }, commands: [] };
+
+  it.each([showModule, combineModule])('is a setting for another learner: %o', async (choose) => {
     const controller = await openExample('q-learning', 20);
     await controller.send(walls);
+    const before = controller.state.document;
     await choose(controller, 'learner', 'sarsa');
-    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
-    expect(controller.state.report).toBeNull();
+    expect(controller.state.document).toMatchObject(drawn);
+    expect(controller.state.report?.lines.join() ?? '').not.toContain('no longer');
     await controller.reset();
-    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
+    await choose(controller, 'learner', 'expected-sarsa');
+    expect(controller.state.document).toMatchObject(drawn);
+    expect((await reopen(controller)).state.document).toMatchObject(drawn);
+
+    for (let step = 0; step < 3; step++) controller.moveInHistory('undo');
+    await controller.edit(() => undefined);
+    expect(controller.state.document).toMatchObject({ scenario: before.scenario, commands: before.commands });
+    await controller.reset();
+    expect(controller.state.document).toMatchObject(drawn);
   });
 
   it('keeps its time in a link, and outlasts a Reset from before that time in every design', async () => {
@@ -168,27 +182,69 @@ describe('a drawing', () => {
     expect(reader.state.document.commands).toEqual([{ ...walls, time: 5 }]);
     await reader.clock.seek(0);
     await reader.reset();
-    const run = { commands: [{ ...walls, time: 0 }] };
-    expect(reader.state.document).toMatchObject({ ...run, pinned: [run] });
+    expect(reader.state.document).toMatchObject({ ...drawn, pinned: [drawn] });
   });
 
-  it('is named as what the means leave out', async () => {
+  it('on a built-in map keeps that map’s rewards and its last goal, and is one change in Why?', async () => {
+    const controller = await openExample('cliff', 5);
+    const strokes = [walls, { do: 'place', cell: 0, value: 'start' }, { ...walls, cells: [47] }] as const;
+    await controller.apply({ actions: strokes });
+    await controller.reset();
+    const { document } = controller.state;
+    const board = 'S...#......./.#........../............/.CCCCCCCCCCG';
+    const environment = { board: 'own', map: board, step: -1, goal: -1, fall: -100 };
+    const run = { scenario: { environment }, commands: [] };
+    expect(document).toMatchObject({ ...run, pinned: [run] });
+    const { setup } = await openTrials(document);
+    expect(setup).toMatchObject({
+      present: { environment },
+      changes: [{ differences: [{ path: 'environment.board' }] }],
+    });
+  });
+
+  it('is in the row that is ticked next', async () => {
     const controller = await openExample('q-learning', 5);
-    expect(remarkOnActions(controller.state.document)).toBeUndefined();
     await controller.send(walls);
-    expect(remarkOnActions(controller.state.document)).toBe('without your drawing');
-    await controller.send({ do: 'forget' });
-    expect(remarkOnActions(controller.state.document)).toBe('without your drawing and actions');
+    await toggleRow(controller, { path: 'learner' }, 'sarsa');
+    expect(controller.state.document).toMatchObject({ ...drawn, pinned: [drawn] });
+  });
+
+  it('reaches only the runs that were kept with it', async () => {
+    const controller = await openExample('q-learning', 5);
+    const { scenario } = controller.state.document;
+    keepRun(controller);
+    await controller.send(walls);
+    keepRun(controller);
+    await combineModule(controller, 'learner', 'sarsa');
+    expect(controller.state.document).toMatchObject({
+      ...drawn,
+      pinned: [{ scenario, commands: [] }, drawn],
+    });
+  });
+
+  it('leaves a design with another map alone, and gives way to a room of another size', async () => {
+    const controller = await openExample('larger-world', 30);
+    const [small] = controller.state.document.pinned;
+    await controller.send(walls);
+    await controller.reset();
+    await controller.setParameter('learner.planning', 2);
+    const { scenario, pinned } = controller.state.document;
+    expect(String(scenario.environment.map).slice(0, 17)).toBe('....#........#.G/');
+    expect(pinned).toMatchObject([{ label: small.label, commands: [] }]);
+    expect(pinned[0].scenario.environment).toEqual(small.scenario.environment);
+    await controller.setParameter('environment.side', 8);
+    expect(dataOf(controller).recording.board).toMatchObject({ width: 8 });
   });
 
   it('stays for another size, but is not laid over another map', async () => {
     const controller = await openExample('shared-q-learning', 5);
     await controller.send(walls);
     await controller.setParameter('agents', 4);
-    expect(controller.state.document.commands).toEqual([{ ...walls, time: 0 }]);
+    expect(controller.state.document).toMatchObject({ ...drawn, pinned: [drawn] });
+    await controller.send({ ...walls, cells: [0] });
     await controller.setParameter('environment.board', 'blocking');
-    expect(controller.state.document).toMatchObject({ commands: [], pinned: [{ commands: [] }] });
-    expect(controller.state.report?.lines.join()).toContain('no longer applies');
+    const run = { scenario: { environment: { board: 'blocking' } }, commands: [] };
+    expect(controller.state.document).toMatchObject({ ...run, pinned: [run] });
   });
 
   it.each([
@@ -196,13 +252,12 @@ describe('a drawing', () => {
     (controller: PlaygroundController) => controller.setParameter('agents', 4),
   ])('does not come back on a map that was typed over it: %#', async (startAgain) => {
     const controller = await openExample('shared-q-learning', 5);
-    const map = `........G/${'........./'.repeat(4)}S........`;
-    const later = { ...walls, cells: [20] };
+    const typed = `........G/${'........./'.repeat(4)}S........`;
     await controller.send(walls);
-    await controller.send({ do: 'set', path: 'environment.map', value: map });
-    await controller.send(later);
+    await controller.send({ do: 'set', path: 'environment.map', value: typed });
+    await controller.send({ ...walls, cells: [0] });
     await startAgain(controller);
-    const run = { scenario: { environment: { map } }, commands: [{ ...later, time: 0 }] };
+    const run = { scenario: { environment: { map: `#${typed.slice(1)}` } }, commands: [] };
     expect(controller.state.document).toMatchObject({ ...run, pinned: [run] });
   });
 
@@ -292,14 +347,14 @@ describe('the reader of a link', () => {
 });
 
 describe('learners that share', () => {
-  it.each([showModule, combineModule])('go on sharing in the new module’s way: %o', async (choose) => {
+  it.each([showModule, combineModule])('go on sharing the same: %o', async (choose) => {
     const controller = await openExample('shared-q-learning');
     keepRun(controller);
     await choose(controller, 'learner', 'sarsa');
     const { document, report } = controller.state;
-    expect(document.scenario.learner).toMatchObject({ id: 'sarsa', shares: 'policy', alpha: 0.5 });
+    expect(document.scenario.learner).toMatchObject({ id: 'sarsa', shares: 'episode', alpha: 0.5 });
     expect(document.pinned.at(-1)?.scenario.learner).toMatchObject({ id: 'q-learning', shares: 'episode' });
-    expect(report?.lines).toEqual(['Adjusted to fit your choice. Sharing = Policies.']);
+    expect(report).toBeNull();
   });
 
   it('start to share by a setting where the old module shared by itself', async () => {

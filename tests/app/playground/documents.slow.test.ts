@@ -435,8 +435,9 @@ describe('a module', () => {
       await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
       await choose(controller, 'learner', 'sarsa');
       const { scenario, commands } = controller.state.document;
-      expect(scenario.environment).toEqual(maze.scenario.environment);
-      expect([scenario.learner?.id, commands]).toMatchObject(['sarsa', [{ do: 'place', cells: [4, 13] }]]);
+      const map = expect.stringMatching(/^\.{4}#..#G\/..#.#/);
+      expect(scenario.environment).toEqual({ ...maze.scenario.environment, map });
+      expect([scenario.learner?.id, commands]).toEqual(['sarsa', []]);
     },
   );
 

@@ -1,6 +1,7 @@
 import type { Parts } from '../../../src/engine/kernel/parts.ts';
 import { World } from '../../../src/engine/kernel/world.ts';
-import { boards, parseMap, transition } from '../../../src/engine/modules/environments/rl/gridMap.ts';
+import { transition } from '../../../src/engine/modules/environments/rl/gridMap.ts';
+import { boards, parseMap } from '../../../src/engine/modules/environments/rl/gridWorld/formula.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { bestTimes, type Result, type Trial } from '../measure.ts';
 

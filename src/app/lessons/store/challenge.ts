@@ -74,9 +74,7 @@ function findForbiddenAction({ goals }: Challenge, { actions }: Attempt): string
   const allowed = goals.filter(({ kind }) => kind === 'action').map(({ id }) => id);
   const other = allowed.length > 0 && actions.find((action) => !allowed.includes(action.do));
   if (!other) return undefined;
-  // Reset keeps a drawing.
-  const remedy = other.do === 'place' ? 'Undo your drawing' : 'Reset';
-  return `This challenge allows “${allowed.join('”, “')}” but not “${other.do}”. ${remedy} to try again.`;
+  return `This challenge allows “${allowed.join('”, “')}” but not “${other.do}”. Reset to try again.`;
 }
 
 /** Advances `run`, a new run of the attempt, to the challenge's deadline and compares it with the goals. */

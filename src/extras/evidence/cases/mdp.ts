@@ -6,7 +6,7 @@
  */
 import type { JsonObject } from '../../../engine/contract/values.ts';
 import type { World } from '../../../engine/kernel/world.ts';
-import { boards, parseMap } from '../../../engine/modules/environments/rl/gridMap.ts';
+import { boards, parseMap } from '../../../engine/modules/environments/rl/gridWorld/formula.ts';
 import type { QTable } from '../../../engine/modules/learners/shared/qTable.ts';
 import { episodeReturns, learnerMemory, rlScenario } from '../experiments/learning/runs.ts';
 import { captureNumbers, meanOf, numberIn, numberInOr, replicate, textOf } from '../summary.ts';

@@ -1,9 +1,5 @@
-import {
-  type GridMap,
-  type Rewards,
-  transition,
-  DIRECTIONS,
-} from '../../../engine/modules/environments/rl/gridMap.ts';
+import { type Rewards, transition, DIRECTIONS } from '../../../engine/modules/environments/rl/gridMap.ts';
+import type { GridMap } from '../../../engine/modules/environments/rl/gridWorld/formula.ts';
 
 /** A finite, deterministic Markov decision process. */
 interface DecisionProcess {

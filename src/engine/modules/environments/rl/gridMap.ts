@@ -1,22 +1,5 @@
-/** Maps of gridworlds: their text format, the built-in maps, and the effect of a move. */
-
-/** Cell kinds. An empty cell is 0. */
-export const WALL = 1;
-export const START = 2;
-export const GOAL = 3;
-export const CLIFF = 4;
-
-/** The map character of each cell kind. */
-const SYMBOLS = '.#SGC';
-
-export interface GridMap {
-  width: number;
-  height: number;
-  /** Cell kinds in row-major order, with row 0 at the top. */
-  cells: Uint8Array;
-  /** Index of the start cell. */
-  start: number;
-}
+/** Moves on a grid, and their effect in a gridworld. */
+import { CLIFF, GOAL, type GridMap, WALL } from './gridWorld/formula.ts';
 
 /** The [dx, dy] of each move action: up, right, down, left. */
 export const DIRECTIONS: readonly (readonly [number, number])[] = [
@@ -27,66 +10,6 @@ export const DIRECTIONS: readonly (readonly [number, number])[] = [
 ];
 
 export const DIRECTION_NAMES = ['Up', 'Right', 'Down', 'Left'];
-
-/** Rows are separated by line breaks or slashes. */
-const splitRows = (text: string): string[] =>
-  text
-    .split(/[\n/]/)
-    .map((row) => row.trim())
-    .filter((row) => row !== '');
-
-/**
- * Returns a validation message, or null if the map is valid: rows of equal length made of . # S G C, with
- * exactly one S and at least one G.
- */
-export function validateMap(text: string): string | null {
-  const rows = splitRows(text);
-  if (rows.length === 0) return 'an empty map; expected rows of . # S G C';
-  for (const row of rows) {
-    if (row.length !== rows[0].length)
-      return `a row of ${row.length} cells; expected ${rows[0].length} as in the first row`;
-    for (const symbol of row)
-      if (!SYMBOLS.includes(symbol)) return `the character "${symbol}"; expected . # S G or C`;
-  }
-  const starts = rows.join('').split('S').length - 1;
-  if (starts !== 1) return `${starts} starts; expected one S`;
-  return rows.join('').includes('G') ? null : 'no goal; expected at least one G';
-}
-
-/** Parses a map that has passed validation. */
-export function parseMap(text: string): GridMap {
-  const rows = splitRows(text);
-  const cells = Uint8Array.from(rows.join(''), (symbol) => SYMBOLS.indexOf(symbol));
-  return { width: rows[0].length, height: rows.length, cells, start: cells.indexOf(START) };
-}
-
-/** The textbook's gridworlds and their rewards. */
-export const boards = {
-  cliff: {
-    label: 'Cliff walking',
-    help: '4 × 12. Falling off the cliff costs 100 and returns the agent to the start (Sutton & Barto 2018, example 6.6).',
-    map: '............/............/............/SCCCCCCCCCCG',
-    step: -1,
-    goal: -1,
-    fall: -100,
-  },
-  maze: {
-    label: 'Dyna maze',
-    help: '6 × 9 with walls. Only the goal gives a reward (Sutton & Barto 2018, example 8.1).',
-    map: '.......#G/..#....#./S.#....#./..#....../.....#.../.........',
-    step: 0,
-    goal: 1,
-    fall: 0,
-  },
-  blocking: {
-    label: 'Blocking maze',
-    help: '6 × 9 with a gap at the right end of a wall. Move the gap during a run to test adaptation (Sutton & Barto 2018, example 8.2).',
-    map: '........G/........./........./########./........./...S.....',
-    step: 0,
-    goal: 1,
-    fall: 0,
-  },
-} as const;
 
 export interface Rewards {
   /** For a step that reaches neither a goal nor the cliff. */

@@ -1,5 +1,5 @@
 import type { JsonObject } from '../../../../engine/contract/values.ts';
-import { boards, parseMap } from '../../../../engine/modules/environments/rl/gridMap.ts';
+import { boards, parseMap } from '../../../../engine/modules/environments/rl/gridWorld/formula.ts';
 import type { QTable } from '../../../../engine/modules/learners/shared/qTable.ts';
 import { greedySteps, gridProcess } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';

@@ -4,7 +4,7 @@
  */
 import type { JsonObject } from '../../../../engine/contract/values.ts';
 import type { World } from '../../../../engine/kernel/world.ts';
-import { parseMap } from '../../../../engine/modules/environments/rl/gridMap.ts';
+import { parseMap } from '../../../../engine/modules/environments/rl/gridWorld/formula.ts';
 import type { QTable } from '../../../../engine/modules/learners/shared/qTable.ts';
 import { actionValue, gridProcess, optimalValues } from '../../theory/valueIteration.ts';
 import type { Experiment, Outcome } from '../../types.ts';

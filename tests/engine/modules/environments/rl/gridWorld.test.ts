@@ -1,5 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { boards, GOAL, parseMap, START } from '../../../../../src/engine/modules/environments/rl/gridMap.ts';
+import {
+  boards,
+  GOAL,
+  parseMap,
+  START,
+} from '../../../../../src/engine/modules/environments/rl/gridWorld/formula.ts';
 import { shortestPathLength } from '../../../../../src/engine/modules/environments/rl/gridWorld/convergence.ts';
 import { record } from '../../../../../src/engine/open.ts';
 import { drive } from '../../../../app/session/helpers.ts';

@@ -1,7 +1,11 @@
 import { describe, expect, it } from 'vitest';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import type { World } from '../../../../../src/engine/kernel/world.ts';
-import { boards, validateMap, parseMap } from '../../../../../src/engine/modules/environments/rl/gridMap.ts';
+import {
+  boards,
+  validateMap,
+  parseMap,
+} from '../../../../../src/engine/modules/environments/rl/gridWorld/formula.ts';
 import type { ThompsonMemory } from '../../../../../src/engine/modules/learners/bandits/thompson.ts';
 import type { ReplicatorMemory } from '../../../../../src/engine/modules/learners/games/replicator.ts';
 import type { QTable } from '../../../../../src/engine/modules/learners/shared/qTable.ts';

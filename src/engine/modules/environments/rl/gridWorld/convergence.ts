@@ -2,7 +2,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { meanOverSurvivors } from '../../../../contract/survivors.ts';
-import { GOAL, type GridMap, transition, DIRECTIONS } from '../gridMap.ts';
+import { transition, DIRECTIONS } from '../gridMap.ts';
+import { GOAL, type GridMap } from './formula.ts';
 import type { Returns } from '../episodeReturns.ts';
 
 /** An episode is near-optimal up to this multiple of the shortest path, which leaves room for exploration. */

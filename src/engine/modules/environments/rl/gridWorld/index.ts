@@ -6,11 +6,12 @@ import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { listSurvivors } from '../../../../contract/survivors.ts';
-import { CLIFF, DIRECTION_NAMES, DIRECTIONS, type GridMap, parseMap, transition, WALL } from '../gridMap.ts';
-import { editCell, isBlocked, toBoard } from './board.ts';
+import { DIRECTION_NAMES, DIRECTIONS, transition } from '../gridMap.ts';
+import { CLIFF, type GridMap, parseMap, WALL, editCell, mapTextOf, rewardsOf } from './formula.ts';
+import { isBlocked, toBoard } from './board.ts';
 import { insideHooks, noteWhenKnown } from './inside.ts';
 import { findEnclosedCells, followGreedyPolicy, percentKnowing, percentWithRoute } from './knownRoutes.ts';
-import { mapTextOf, params, rewardsOf, type Values } from './params.ts';
+import { params, type Values } from './params.ts';
 import { createRecentFalls, percentWithFall, RECENT_EPISODES, recordEpisode } from './recentFalls.ts';
 import { MAX_AGENTS_WITH_TRAIL, recordFirstTrip } from './routeScene.ts';
 import { gridWorldScaling } from './scaling.ts';
@@ -38,6 +39,7 @@ export const gridWorld = defineEnvironment<typeof params, GridWorldState>({
   profile: {
     separates: 'agents',
     hasOwnPicture: true,
+    drawnOn: ['board', 'side', 'map'],
     stepsPerSecond: 300,
     charts: ['environment.steps', 'learner.meanReward'],
   },

@@ -9,7 +9,8 @@ import {
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
 import { counted } from '../../../../contract/wording.ts';
 import { decodeSteps, LESSON, type Lesson, readSharedSteps } from '../../../../contract/learning.ts';
-import { DIRECTIONS, type GridMap } from '../gridMap.ts';
+import { DIRECTIONS } from '../gridMap.ts';
+import type { GridMap } from './formula.ts';
 import { toBoard } from './board.ts';
 import { followGreedyPolicy, followMoves, readGreedyMoves } from './knownRoutes.ts';
 import type { GridWorldState } from './state.ts';

@@ -5,7 +5,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
 import { listSurvivors } from '../../../../contract/survivors.ts';
-import { DIRECTIONS, GOAL, type GridMap, transition } from '../gridMap.ts';
+import { DIRECTIONS, transition } from '../gridMap.ts';
+import { GOAL, type GridMap } from './formula.ts';
 import { isBlocked } from './board.ts';
 
 /**

@@ -1,17 +1,29 @@
 import { choice, integer, number, percentage, text, type ValuesOf } from '../../../../contract/params.ts';
-import { boards, validateMap } from '../gridMap.ts';
+import { type MapValues, validateMap } from './formula.ts';
 
-type BoardId = keyof typeof boards;
-const boardIds = Object.keys(boards) as BoardId[];
 const whenCustom = { key: 'board', is: ['own'] };
 
 export const params = {
-  board: choice<BoardId | 'room' | 'own'>({
+  board: choice<MapValues['board']>({
     label: 'Map',
     help: 'The grid layout. Changing it during a run forces agents to relearn.',
     default: 'cliff',
     options: [
-      ...boardIds.map((id) => ({ value: id, label: boards[id].label, help: boards[id].help })),
+      {
+        value: 'cliff',
+        label: 'Cliff walking',
+        help: '4 × 12. Falling off the cliff costs 100 and returns the agent to the start (Sutton & Barto 2018, example 6.6).',
+      },
+      {
+        value: 'maze',
+        label: 'Dyna maze',
+        help: '6 × 9 with walls. Only the goal gives a reward (Sutton & Barto 2018, example 8.1).',
+      },
+      {
+        value: 'blocking',
+        label: 'Blocking maze',
+        help: '6 × 9 with a gap at the right end of a wall. Move the gap during a run to test adaptation (Sutton & Barto 2018, example 8.2).',
+      },
       {
         value: 'room',
         label: 'Open room',
@@ -88,17 +100,3 @@ export const params = {
   }),
 };
 export type Values = ValuesOf<typeof params>;
-
-const ROOM_REWARDS = { step: 0, goal: 1, fall: 0 };
-
-/** A preset board has its own rewards. The user's map takes them from the parameters. */
-export function rewardsOf(values: Values): typeof ROOM_REWARDS {
-  if (values.board === 'room') return ROOM_REWARDS;
-  return values.board === 'own' ? values : boards[values.board];
-}
-
-export function mapTextOf({ board, map, side }: Values): string {
-  if (board !== 'room') return board === 'own' ? map : boards[board].map;
-  const floor = '.'.repeat(side - 1);
-  return `${floor}G/${`${floor}./`.repeat(side - 2)}S${floor}`;
-}

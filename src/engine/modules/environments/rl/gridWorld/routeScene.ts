@@ -4,7 +4,8 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { GridScene, SceneStyle } from '../../../../contract/scene.ts';
-import { CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
+import { DIRECTIONS } from '../gridMap.ts';
+import { CLIFF, type GridMap } from './formula.ts';
 import { toBoard } from './board.ts';
 import { findTypicalRoute, followGreedyPolicy, MAX_AGENTS_SHOWN, readGreedyMoves } from './knownRoutes.ts';
 import { countFalls, RECENT_EPISODES } from './recentFalls.ts';

@@ -1,9 +1,10 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { GridScene, Scene } from '../../../../contract/scene.ts';
-import { CLIFF, DIRECTIONS, type GridMap } from '../gridMap.ts';
+import { DIRECTIONS } from '../gridMap.ts';
+import { CLIFF, type GridMap, rewardsOf } from './formula.ts';
 import { isBlocked, toBoard } from './board.ts';
 import { findGreedyRoutes, knownRouteScenes, MAX_AGENTS_SHOWN } from './knownRoutes.ts';
-import { rewardsOf, type Values } from './params.ts';
+import { type Values } from './params.ts';
 import { countFalls, percentWithFall } from './recentFalls.ts';
 import { routeScene } from './routeScene.ts';
 import type { GridWorldState } from './state.ts';

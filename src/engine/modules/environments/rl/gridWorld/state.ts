@@ -1,5 +1,5 @@
 import type { Returns } from '../episodeReturns.ts';
-import type { GridMap } from '../gridMap.ts';
+import type { GridMap } from './formula.ts';
 import type { Convergence } from './convergence.ts';
 import type { RecentFalls } from './recentFalls.ts';
 
