@@ -49,7 +49,9 @@ it('no row whose figure is no metric has a curve or a measured headline, which w
 });
 
 it('a row without a single figure leaves the scenario its ordinary headline', () => {
-  expect(open(rows.find(({ id }) => id === 'ARCHPUB-decentralized')!).view.headline).toBeUndefined();
+  const document = open(rows.find(({ id }) => id === 'ARCHPUB-decentralized')!);
+  expect(document.view.headline).toBeUndefined();
+  expect(readsCurves(catalog, document)).toBe(true);
 });
 
 it('the link of a row with a figure that is no metric quotes it', () => {

@@ -163,10 +163,9 @@ export function documentOfRow(row: EvidenceRow, scenario: Scenario): PlaygroundD
   const opened = { scenario, commands: [], pinned: [] };
   const about = `One of the runs behind the case ${id} in Evidence.`;
   if (!ours?.readout) {
-    const view = { about, scaling: { tile: false } };
-    if (typeof ours?.value !== 'number') return { ...opened, view };
+    if (typeof ours?.value !== 'number') return { ...opened, view: { about } };
     const quote = `Evidence has ${formatResult(row)} for “${metricName(row)}”. This run only illustrates that case.`;
-    return { ...opened, view: { ...view, headline: { quote } } };
+    return { ...opened, view: { about, headline: { quote }, scaling: { tile: false } } };
   }
   const { metric, seconds } = ours.readout;
   const { agents } = scenario;
