@@ -2,7 +2,7 @@
 import { greatest, interpolateNumber } from 'd3';
 import type { Replica, ServicesScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { BLUE } from '../../drawing/draw/palette.ts';
+import { BLUE, ORANGE } from '../../drawing/draw/palette.ts';
 import { circle, drawComet, roundedRect, segment } from '../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
@@ -79,7 +79,9 @@ function drawProcess(
   const { palette } = context;
   const pitch = process.width / replica.serving.length;
   const isSelected = replica.agent === context.agent;
-  const look = isAlive ? { fill: palette.grid } : { stroke: palette.muted, dash: [3, 3] };
+  const look = isAlive
+    ? { fill: palette.grid }
+    : { stroke: palette.series[ORANGE], width: 1.5, dash: [3, 3] };
   surface.path({ ...look, ...(isSelected && { stroke: palette.ink, width: 4 }) }, (path) =>
     roundedRect(path, process, ROUND_END * process.height),
   );
@@ -87,7 +89,8 @@ function drawProcess(
     if (box.height >= MIN_TEXT_HEIGHT)
       writeWithin(surface, box.width, text, box.x + box.width / 2, leftOf(box).y, { fill, anchor: 'middle' });
   };
-  if (!isAlive) return write(process.width < MIN_CRASHED_WIDTH ? 'Off' : 'Crashed', process, palette.soft);
+  if (!isAlive)
+    return write(process.width < MIN_CRASHED_WIDTH ? 'Off' : 'Crashed', process, palette.series[ORANGE]);
   replica.serving.forEach(({ length: requestCount }, index) => {
     if (requestCount === 0) return;
     const tile = { ...process, x: process.x + index * pitch, width: pitch };
