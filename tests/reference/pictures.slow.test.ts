@@ -11,8 +11,6 @@ const FOLDER = './__snapshots__/pictures';
 const ACCEPTED_LOSSES: Record<string, string[]> = {
   // The lowest rows of the stage have room for one note, and this is the second.
   'cheap-or-strong.phone': ['dropped: no right answer given'],
-  // With three rows, the stage has no room to name the part that a review caught.
-  'how-many.phone': ['dropped: part 1 wrong: caught, not repaired'],
   // On a phone, these do not fit in the smallest type.
   'fedavg.phone': ['dropped: Server', 'dropped: Server'],
   'model-poisoning.phone': ['dropped: Server', 'dropped: Server'],

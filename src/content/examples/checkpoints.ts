@@ -1,5 +1,5 @@
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import { type CardFinding, marked, say, type Wording } from './finding.ts';
 import { firstPoint, lastPoint, pointAt } from './lines.ts';
 import { teamNetwork } from './teamSettings.ts';
@@ -10,8 +10,10 @@ const BETWEEN_CRASHES = 'faults.0.betweenSeconds';
 const EFFICIENCY = 'remedies.0.progress';
 const LOST = 'remedies.0.lost';
 const SAVING = 'remedies.0.saving';
+/** In percent of the working time. */
+const MUCH_WASTE = 25;
 
-function wordInterval({ designs: [, worker], general, hasOtherSettings }: CardFinding): Wording {
+function wordInterval({ current: worker, general, hasOtherSettings }: CardFinding): Wording {
   const { peak } = worker.shape;
   if (peak === undefined) return general;
   const best = pointAt(worker, peak);
@@ -22,8 +24,21 @@ function wordInterval({ designs: [, worker], general, hasOtherSettings }: CardFi
     isTradeOff &&
     !hasOtherSettings &&
     ' More often wastes time on saving, and less often loses work in crashes.';
-  return say`One worker does best with a checkpoint about every ${marked(peak, `${peak} s`)}.${cause}`;
+  return say`A checkpoint about every ${marked(peak, `${peak} s`)} is best.${cause}`;
 }
+
+/** Names both ways in which a run wastes its working time, or the larger if it wastes much. */
+function noteWaste({ value }: LiveRun): CauseNote | undefined {
+  const [saving, lost] = [value(SAVING), value(LOST)].map(Math.round);
+  if (Number.isNaN(saving)) return undefined;
+  if (Math.max(saving, lost) < MUCH_WASTE)
+    return { text: `Saving takes ${saving}%, and crashes undo ${lost}%` };
+  const text =
+    saving > lost ? `Saving takes ${saving}% of the working time` : `Crashes undo ${lost}% of the work`;
+  return { text, isBad: true };
+}
+
+const saveEvery = (everySeconds: number) => [{ id: 'checkpoints', everySeconds, saveSeconds: 1 }];
 
 export const checkpointExamples: Example[] = defineExamples([
   {
@@ -36,13 +51,11 @@ export const checkpointExamples: Example[] = defineExamples([
       'Each job takes 100 s. A crash destroys the work since the last checkpoint, and a restart takes about 10 s.',
     summary: 'Frequent checkpoints waste time on saving. With rare ones, each crash undoes more work.',
     answer: { word: wordInterval, metrics: [LOST, SAVING] },
-    suggestion: 'lower Checkpoint interval to 10 s.',
-    action: { set: { [INTERVAL]: 10 } },
+    cause: noteWaste,
+    suggestion: 'raise Time between crashes to 200 s.',
+    action: { set: { [BETWEEN_CRASHES]: 200 } },
+    nameRun: (setting) => `Every ${setting(INTERVAL)} s`,
     labels: { [BETWEEN_CRASHES]: 'Time between crashes', [EFFICIENCY]: 'Useful time' },
-    runNotes: {
-      'One worker': 'waits for its restart',
-      'With a standby': 'a second machine takes over at once',
-    },
     sliderStops: {
       [INTERVAL]: [1, 2, 5, 10, 20, 50, 100],
       [BETWEEN_CRASHES]: [25, 50, 100, 200],
@@ -51,10 +64,9 @@ export const checkpointExamples: Example[] = defineExamples([
     curveRanges: { [EFFICIENCY]: [0, 100] },
     slidersReplayFrom: 0,
     stillAt: 6080,
-    hasRealAlternatives: true,
-    keywords: 'Young-Daly, backup, recovery, failover, standby, MTBF, crash, autosave',
+    keywords: 'Young-Daly, backup, recovery, MTBF, crash, autosave',
     scenario: {
-      agents: 2,
+      agents: 1,
       network: teamNetwork,
       // The job is as easy as the model allows, so that only crashes and checkpoints matter.
       population: { id: 'alike', skill: 1 },
@@ -70,10 +82,13 @@ export const checkpointExamples: Example[] = defineExamples([
       },
       architecture: { id: 'pool', budget: 1000, turnSeconds: 1, firstTurn: 0, tests: false, overlook: 0 },
       faults: [{ id: 'crash', each: true, betweenSeconds: 50, lastsSeconds: 10 }],
-      remedies: [{ id: 'checkpoints', everySeconds: 50, saveSeconds: 1 }],
+      remedies: saveEvery(10),
     },
-    label: 'With a standby',
-    pinned: { 'One worker': { own: ['agents'], agents: 1 } },
+    label: 'Every 10 s',
+    pinned: {
+      'Every 1 s': { own: ['remedies.checkpoints.everySeconds'], remedies: saveEvery(1) },
+      'Every 50 s': { own: ['remedies.checkpoints.everySeconds'], remedies: saveEvery(50) },
+    },
     view: {
       main: 'environment',
       panel: 'Checkpoints',

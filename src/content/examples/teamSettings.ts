@@ -72,3 +72,6 @@ export const attemptView = {
 } as const;
 /** The numbers of attempts at which the real models' results were recorded. */
 export const ATTEMPT_STOPS = [1, 2, 4, 8, 16, 32, 64];
+
+/** The budget is in thousands of tokens. Every design compacts its context, and retries while it can. */
+export const sharedBudget = { budget: 30, turnSeconds: 1, notes: true };

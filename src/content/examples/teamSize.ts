@@ -2,15 +2,12 @@ import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { type CardFinding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, lastPoint, pointAt, sizeOf } from './lines.ts';
-import { teamNetwork } from './teamSettings.ts';
+import { sharedBudget, teamNetwork } from './teamSettings.ts';
 
 const CORRECT = 'environment.stepsRight';
 const DEADLINE = 'environment.deadlineSeconds';
 const BUDGET = 'architecture.budget';
 const OUT_OF_TOKENS = 'architecture.endedByTokens';
-
-/** The budget is in thousands of tokens. Every design compacts its context, and retries while it can. */
-const effort = { budget: 30, turnSeconds: 1, notes: true };
 
 function wordSize(finding: CardFinding): Wording {
   const [peers, led] = finding.designs;
@@ -36,7 +33,6 @@ export const teamSizeExamples: Example[] = defineExamples([
     runNotes: {
       Decentralized: 'peers share the work and message each other',
       Centralized: 'an orchestrator hands out the steps',
-      'Single agent': 'retries while its time and tokens last',
     },
     sliderStops: {
       agents: [1, 2, 3, 4, 6, 8, 12, 16, 24],
@@ -62,20 +58,16 @@ export const teamSizeExamples: Example[] = defineExamples([
         difficulty: 0.34,
         spread: 0.45,
       },
-      architecture: { id: 'decentralized', ...effort },
+      architecture: { id: 'decentralized', ...sharedBudget },
     },
     label: 'Decentralized',
     pinned: {
-      Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...effort } },
-      'Single agent': {
-        own: ['architecture', 'architecture.tries'],
-        agents: 1,
-        architecture: { id: 'single', ...effort, tries: 'all' },
-      },
+      Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...sharedBudget } },
     },
     winner: 'Centralized',
     view: {
-      main: 'stage',
+      main: 'environment',
+      panel: 'Tokens per task',
       charts: [CORRECT, 'environment.tokens'],
       scaling: { measure: CORRECT, seeds: 20, seconds: 400 },
       controls: ['agents', DEADLINE, BUDGET],

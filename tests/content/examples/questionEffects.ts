@@ -8,7 +8,7 @@ export const questionEffects: Record<string, (read: ReadMetric) => void> = {
   'how-many'(read) {
     const correct = (agents: number, pinned?: string, set = {}) =>
       read('environment.stepsRight', { pinned, set: { agents, ...set } });
-    expect(correct(6)).toBeGreaterThan(correct(1, 'Single agent') + 30);
+    expect(correct(6)).toBeGreaterThan(correct(1) + 30);
     expect(correct(24)).toBeLessThan(correct(6) - 8);
     expect(correct(24, 'Centralized')).toBeGreaterThan(correct(6) - 4);
     expect(correct(24, undefined, { 'architecture.budget': 300 })).toBeGreaterThan(correct(24) + 8);

@@ -1,6 +1,14 @@
 import { expect, it } from 'vitest';
-import type { MatrixScene, Scene, ScheduleScene } from '../../../src/engine/contract/scene.ts';
+import { examples } from '../../../src/content/examples/index.ts';
+import type {
+  GraphScene,
+  MatrixScene,
+  PlotScene,
+  Scene,
+  ScheduleScene,
+} from '../../../src/engine/contract/scene.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
+import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
@@ -37,6 +45,34 @@ it('shows each task of a pool once, and a queue only while every agent is busy',
   expect(waiting.length).toBeGreaterThan(0);
   expect(new Set(names).size).toBe(names.length);
   expect(bars.filter(({ style }) => style.label === 'In progress')).toHaveLength(lanes.length);
+});
+
+/** The picture on which an example opens, and the metrics at the same time. */
+function openingScene(id: string, time: number) {
+  const [{ document }] = examples.filter((example) => example.id === id);
+  const recorder = startRecorder(document);
+  atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
+  const scene = readScenes(recorder.world, 0).find(({ label }) => label === document.view.panel);
+  return { scene, metrics: metricValues(recorder.world) };
+}
+
+it('divides a team’s token budget as its metrics do', () => {
+  const { scene, metrics } = openingScene('how-many', 40);
+  const tokens = (scene as PlotScene).data?.map((row) => row['Tokens per task']);
+  expect(tokens).toEqual([
+    metrics['architecture.tokensUnderstanding'],
+    metrics['architecture.tokensListening'],
+    metrics['architecture.tokensWork'],
+    30_000 - metrics['environment.tokens'],
+  ]);
+});
+
+it('traces every compromised agent but the first to another one', () => {
+  const { nodes, links } = openingScene('turned', 30).scene as GraphScene;
+  const compromised = nodes.filter(({ state }) => state === 'compromised').map(({ id }) => id);
+  expect(links.length).toBeGreaterThan(1);
+  expect(new Set([6, ...links.map(({ to }) => to)])).toEqual(new Set(compromised));
+  for (const { from } of links) expect(compromised).toContain(from);
 });
 
 /** The numbers in the table under a learner's demo. */

@@ -2,6 +2,7 @@ import { choice, integer, percentage, toggle, type ValuesOf } from '../../contra
 import { DELAYING, EQUIVOCATING, HONEST, type Host, LYING, SILENT } from '../../contract/host.ts';
 import { defineFault } from '../../contract/fault.ts';
 import { agentsIn } from '../../contract/share.ts';
+import { spreadScenes } from './byzantineScene.ts';
 import { awaitRole, isVacant } from './schedule/roles.ts';
 import { selectTargets, targetParams, targetRoles, warnOfNoTarget } from './schedule/targets.ts';
 
@@ -63,8 +64,11 @@ type Values = ValuesOf<typeof params>;
 interface State {
   /** Chosen once, so that the same agents turn whenever the fault is switched on. Only a role is looked up again. */
   targets: number[];
-  /** The agents that this fault has turned, with the behaviour that it gave them and their collusion before. */
-  turned: Map<number, { behaviour: number; collusion: number }>;
+  /**
+   * The agents that this fault has turned, with the behaviour that it gave them and their collusion before. `by` is the
+   * sender of the message that compromised one.
+   */
+  turned: Map<number, { behaviour: number; collusion: number; by?: number }>;
 }
 
 /**
@@ -101,6 +105,7 @@ export const byzantine = defineFault<typeof params, State>({
     turnRoleHolders(state, host, values, 0);
     applySwitch(state, host, values);
   },
+  scenes: ({ turned }, host) => spreadScenes(turned, host),
 
   heedsMessages: ({ turning: compromiseProbability }) => compromiseProbability > 0,
   heard(state, host, values, agent, from) {
@@ -113,7 +118,7 @@ export const byzantine = defineFault<typeof params, State>({
       !moduleRandom.flip(compromiseProbability)
     )
       return;
-    turnAgent(state, host, values, agent, byzantine[from]);
+    turnAgent(state, host, values, agent, byzantine[from], from);
     host.note('turned', `Agent ${agent} is compromised by a message from agent ${from}.`, agent, 'bad');
   },
 });
@@ -150,8 +155,10 @@ function turnAgent(
   { conspiring }: Values,
   agent: number,
   behaviour: number,
+  by?: number,
 ): void {
-  turned.set(agent, { behaviour, collusion: turned.get(agent)?.collusion ?? host.traits.collusion[agent] });
+  const collusion = turned.get(agent)?.collusion ?? host.traits.collusion[agent];
+  turned.set(agent, { behaviour, collusion, by });
   host.misbehave(agent, behaviour);
   if (conspiring) host.traits.collusion[agent] = 1;
 }

@@ -1,3 +1,4 @@
+import { sharedBudget } from '../../../content/examples/teamSettings.ts';
 import type { BuiltInLesson } from '../lesson.ts';
 import { fromExample, playableExample } from './fromExample.ts';
 
@@ -102,7 +103,18 @@ export const teams: BuiltInLesson = {
       {
         title: 'Growing the team',
         text: 'A divisible task has 12 steps of one second each, and a “Deadline” of 8 seconds. A team shares one token budget and retries while it can. Follow the “Decentralized” team, in which every agent reads every other agent’s messages.',
-        ...playableExample('how-many', { views: ['scaling'] }),
+        ...playableExample('how-many', {
+          label: 'Decentralized',
+          pinned: {
+            Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...sharedBudget } },
+            'Single agent': {
+              own: ['architecture', 'architecture.tries'],
+              agents: 1,
+              architecture: { id: 'single', ...sharedBudget, tries: 'all' },
+            },
+          },
+          views: ['scaling'],
+        }),
         controls: ['agents', 'environment.deadlineSeconds'],
         prediction: {
           prompt: 'As this team grows from 2 to 24 agents, the share of correct steps…',

@@ -19,7 +19,8 @@ function dropUntilFitting(panels: Panel[], size: Size): Panel[] {
 export function overviewPanels(panels: readonly Panel[], size: Size): Panel[] {
   const mainPanels = panels.filter(({ main }) => main);
   if (mainPanels.some(({ isFooter }) => !isFooter)) return dropUntilFitting(mainPanels, size);
-  return panels.filter((_, i) => i === 0 || canFit(panels.slice(0, i + 1), size));
+  const fillers = panels.filter(({ main, minor }) => main || !minor);
+  return fillers.filter((_, i) => i === 0 || canFit(fillers.slice(0, i + 1), size));
 }
 
 /** In the order of the panels. An arrow needs no entry if a box already explains its colour. */

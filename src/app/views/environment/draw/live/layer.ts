@@ -30,7 +30,7 @@ export function findArea(areas: readonly HitArea[], point: Point): number {
   return gaps[nearest] <= PICK_RADIUS ? nearest : areas.findLastIndex(({ rect }) => contains(rect, point));
 }
 
-/** The crossed circle of the network view. It replaces a disc, and a box fades behind it. */
+/** The crossed circle of the network view. It replaces a disc, and is a badge on a box. */
 function drawCrash(
   surface: Surface,
   { paper }: Palette,
@@ -38,8 +38,6 @@ function drawCrash(
   stroke: string,
   weight: number,
 ): void {
-  if (area.shape === 'box')
-    surface.path({ fill: paper, opacity: 0.55 }, (path) => roundedRect(path, area.rect, 0));
   const disc = findDisc(area);
   const radius = Math.max(MIN_CRASH_RADIUS, disc.radius);
   surface.path({ fill: paper, stroke, width: radius > 6 ? weight : 1 }, (path) => {
@@ -126,6 +124,9 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
       if (scene.showsMessages)
         for (const one of area.agents ?? [agent]) if (!seats.has(one)) seats.set(one, findDisc(area));
       const isDown = alive[agent] === 0 && !crossedOut.has(agent);
+      // A schedule's lane shows the agent's past, which a crash does not change.
+      if (isDown && shape === 'box' && scene.kind !== 'schedule')
+        surface.path({ fill: palette.paper, opacity: 0.55 }, (path) => roundedRect(path, area.rect, 0));
       if (isDown) drawCrash(surface, palette, area, crashColour, crashWeight);
       if (agent === context.agent) drawSelection(surface, palette, area);
       if (!isDown) return area;

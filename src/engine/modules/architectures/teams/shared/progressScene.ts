@@ -5,23 +5,23 @@ import { drawBlock } from '../../../../contract/plotLayout.ts';
 import type { PlotLine, PlotPoint, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import type { TaskRun } from './state.ts';
 
-const WORKING: SceneStyle = { label: 'Working or done', colour: 'blue' };
-const STARTED: SceneStyle = { label: 'Step under way', colour: 'blue', pale: true };
+const WORKING: SceneStyle = { label: '', colour: 'blue' };
+const STARTED: SceneStyle = { label: '', colour: 'blue', pale: true };
 const TIME_USED: SceneStyle = { label: '', colour: 'ink' };
-const WAITING: SceneStyle = { label: 'Waiting', colour: 'grey', pale: true };
+const WAITING: SceneStyle = { label: '', colour: 'grey', pale: true };
 
 const MAX_AGENTS_DRAWN = 256;
 /** The team stands left of this, and the task right of it. */
-const LEFT = 0.18;
-const TOP = 0.8;
+export const LEFT = 0.18;
+export const TOP = 0.8;
 /** Wide enough that compared runs stand in rows, where a longer band is a larger task. */
-const ASPECT = 4.2;
+export const ASPECT = 4.2;
 /** Tiles have one size in all runs, unless a band has more steps than places. */
 const TILE = { width: 0.022, height: 0.16 };
 const PARALLEL = { left: LEFT, columns: 22, rows: 4 };
 const IN_ORDER = { left: 0.69, columns: 14, rows: 1 };
 
-function drawTeam(n: number, isWorking: (agent: number) => boolean): PlotPoint[] {
+export function drawTeam(n: number, isWorking: (agent: number) => boolean): PlotPoint[] {
   const count = Math.min(n, MAX_AGENTS_DRAWN);
   const columns = Math.max(4, Math.ceil(Math.sqrt(count)));
   const [width, height] = [(0.85 * LEFT) / columns, TOP / columns];
@@ -58,7 +58,7 @@ function drawOrderArrow(steps: number): PlotLine {
 /** A bar that fills up to the deadline. */
 function drawClock(share: number): PlotPoint[] {
   const drawBar = (name: string, style: SceneStyle, width: number): PlotPoint =>
-    drawBlock(name, { ...style, label: '' }, [LEFT + width / 2, 0], [width, 0.05]);
+    drawBlock(name, style, [LEFT + width / 2, 0], [width, 0.05]);
   return [drawBar('Time allowed', WAITING, 1 - LEFT), drawBar('Time used', TIME_USED, share * (1 - LEFT))];
 }
 

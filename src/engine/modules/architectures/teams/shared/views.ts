@@ -18,6 +18,7 @@ import { roleChannel } from './roleChannel.ts';
 import { teamScenes } from './scenes.ts';
 import type { TaskRun } from './state.ts';
 import { type PeerCheckTest, stepBadge, stepCaption } from './stepGlyphs.ts';
+import { tokenScene } from './tokenScene.ts';
 import type { Totals } from './totals.ts';
 
 /** The part of a team's state that the views read. */
@@ -52,6 +53,7 @@ export const teamViewHooks = <V extends TeamValues>(design: Design<V>) => ({
       ...(recordsCalls(state.common) ? [contextScene(state, host, nameAgent)] : []),
       ...teamScenes(history, host, nameAgent, values),
       ...effortScenes(effort, host, incentive, firstWorker, nameAgent),
+      tokenScene(state, host),
     ];
   },
   paceSeconds: (values: V) => values.turnSeconds * 2,
