@@ -21,6 +21,8 @@ export interface Scores {
   seeds: number;
   /** When the means were taken, if that was at a deadline: "after 30 s". */
   moment?: string;
+  /** Present if each run ended when a metric reached a level. */
+  target?: { metric: string; level: number };
   /** The current run, and then each pinned run. */
   runs: readonly Score[];
 }

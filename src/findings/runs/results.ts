@@ -3,6 +3,7 @@ import { bisectRight } from 'd3';
 import type { Reading } from '../../content/examples/answer.ts';
 import type { MetricSeries } from '../../engine/contract/session.ts';
 import type { Rules } from '../judge.ts';
+import type { Scores } from '../scores.ts';
 import { seriesOf } from './series.ts';
 import { chartMetric } from './chartMetric.ts';
 import { curveOf } from './lines.ts';
@@ -16,7 +17,7 @@ export interface SeedResults {
   when?(...args: Parameters<Reading['when']>): SeedResults;
   curve?: { target?: number };
   /** The chart whose value the experiment plots as it is, if there is one, with the measure's name and rules. */
-  measure?: { chart: string; label: string; rules: Rules };
+  measure?: { chart: string; label: string; rules: Rules; target: Scores['target'] };
   hasFailed?: boolean;
   /** The second at which the runs were stopped, unless some had ended by themselves. */
   deadline?: number;

@@ -44,12 +44,13 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   if (figures.some(({ value }) => !Number.isFinite(value))) return undefined;
 
   const { unit, better } = metric;
-  const { label, rules } =
+  const { label, rules, target } =
     results[0].measure?.chart === chart
       ? results[0].measure
       : {
           label: document.display?.labels?.[chart] ?? metric.label,
           rules: { better: better ?? 'more', isNeutral: !better, isPercent: unit === '%' },
+          target: undefined,
         };
   const outcomes = figures.map(({ bySeed = [] }) => (bySeed.every(Number.isFinite) ? bySeed : []));
   // Runs that differ only along the curve's axis are one design, so none of them wins.
@@ -62,6 +63,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
     metric: chart,
     seeds,
     moment: results.every(({ deadline }) => deadline) ? nameDeadline(unit, results[0].deadline) : undefined,
+    target,
     runs: figures.map(({ value }, run) => ({ figure: formatReading(value, unit), mark: marks[run] })),
   };
 }
