@@ -12,8 +12,6 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   // The lowest rows of the stage have room for one note, and this is the second.
   'cheap-or-strong.phone': ['dropped: no right answer given'],
   // On a phone, these do not fit in the smallest type.
-  'fedavg.phone': ['dropped: Server', 'dropped: Server'],
-  'model-poisoning.phone': ['dropped: Server', 'dropped: Server'],
   'workflow-patterns.phone': ['dropped: slowest: mean 4.7 s', 'dropped: All wait for the slowest'],
   'raft-figure-8.phone': [
     'dropped: timed out first; won 3 of 5 votes',

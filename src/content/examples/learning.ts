@@ -1,7 +1,8 @@
+import { formatShare } from '../../engine/contract/format.ts';
 import { agentsIn } from '../../engine/contract/share.ts';
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
-import type { Example } from './example.ts';
+import type { CauseNote, Example, LiveRun } from './example.ts';
 import {
   asSentence,
   conclude,
@@ -33,6 +34,8 @@ const poisonedFedAvg = { id: 'fedavg', rate: 0.02, attack: 10, liars: 3 };
 const FEW_CLASSES_ALPHA = 0.3;
 /** From this α on, a class's share of a client's data is typically within a third of the even share. */
 const EVEN_ALPHA = 10;
+/** A round that trains fewer of the classes than this is marked as the problem. */
+const MOST_CLASSES_PERCENT = 90;
 
 const STEPS_TO_LEARN = 'environment.stepsToKnow';
 const ACCURACY = 'learner.accuracy';
@@ -41,6 +44,15 @@ const RUINOUS_POINTS = 20;
 
 const describePoisoning = (median: Reading, mean: Reading): string =>
   `accuracy with ${count(agentsIn(numberOf(mean, 'agents'), numberOf(mean, 'faults.0.liars') || 0), 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
+
+/** A round teaches the model only the classes that its sampled clients hold. */
+function noteClassCoverage({ value }: LiveRun): CauseNote | undefined {
+  const percent = Math.round(value('learner.class-coverage'));
+  if (Number.isNaN(percent)) return undefined;
+  return percent === 100
+    ? { text: 'A round trains every class' }
+    : { text: `A round trains ${percent}% of the classes`, isBad: percent < MOST_CLASSES_PERCENT };
+}
 
 export const learningExamples: Example[] = defineExamples([
   {
@@ -160,10 +172,12 @@ export const learningExamples: Example[] = defineExamples([
           const [uneven, even] = runs.map(
             (run) => `${count(run.value('learner.rounds'), 'round')} with ${run.label.toLowerCase()}`,
           );
-          return `reaching ${runs[0].curve?.target}% accuracy takes ${uneven}, and ${even}`;
+          const share = formatShare(numberOf(runs[0], 'learner.participation'));
+          return `if ${share} of clients join each round, ${runs[0].curve?.target}% accuracy takes ${uneven}, and ${even}`;
         }),
       ),
     },
+    cause: noteClassCoverage,
     suggestion: 'raise Client participation to 100%.',
     action: { set: { 'learner.participation': 1 } },
     menu: 'learner',
@@ -175,7 +189,7 @@ export const learningExamples: Example[] = defineExamples([
     },
     stillAt: 5,
     slidersReplayFrom: 9,
-    replayAt: 21,
+    replayAt: 15,
     keywords:
       'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity, private phones devices without sharing data hospitals train',
     scenario: {
@@ -213,7 +227,9 @@ export const learningExamples: Example[] = defineExamples([
       colour: 'none',
       size: 'none',
       pace: 0.5,
-      fastForward: [0, 15],
+      // In the first rounds, neither model has a lasting lead.
+      start: 4,
+      fastForward: [4, 9],
       duration: 30,
     },
   },

@@ -2,6 +2,7 @@
  * Textbook results of learning. A learner's `alpha` is its learning rate, `epsilon` its exploration rate and `gamma`
  * its discount. In `view`, times are simulated seconds, and `pace` is how many of them play in a real second.
  */
+import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import {
@@ -9,12 +10,15 @@ import {
   contrast,
   count,
   numberOf,
-  range,
   relationOf,
   sortBySetting,
   unlessMissing,
+  YES_IF_HIGHER,
   YES_IF_LOWER,
 } from './resultPhrases.ts';
+
+const FALL_RATE = 'environment.fallRate';
+const BEST_PULLS = 'environment.optimal';
 
 const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
 const banditSteps = { roundSeconds: 0.1 };
@@ -36,23 +40,23 @@ export const classicLearningExamples: Example[] = defineExamples([
     question: 'Is the shortest path the best one to learn?',
     description:
       'To explore is to move at random. SARSA allows for such moves, and Q-learning assumes its best ones.',
-    summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and earns more.',
+    summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and seldom falls.',
     answer: {
       source: 'point',
-      metrics: ['environment.fallRate'],
       state: unlessMissing(
-        'environment.meanReturn',
+        FALL_RATE,
         'Agents do not reach the goal',
         contrast(
-          'environment.meanReturn',
-          YES_IF_LOWER,
-          ([safe, short], [, qLearning]) =>
-            `the shortest path’s learner falls on ${qLearning.text('environment.fallRate')} of trips, and scores ${short} against the cautious one’s ${safe}`,
+          FALL_RATE,
+          YES_IF_HIGHER,
+          ([safe, short], [sarsa]) =>
+            `if ${formatShare(numberOf(sarsa, 'learner.epsilon'))} of moves are random, Q-learning, which seeks that path, falls on ${short} of trips, and SARSA on ${safe}`,
         ),
       ),
     },
     suggestion: 'lower Exploration rate to 0.',
     action: { set: { 'learner.epsilon': 0 } },
+    labels: { [FALL_RATE]: 'Falls' },
     menu: 'learner',
     sliderRanges: {
       agents: [1, 64],
@@ -79,12 +83,12 @@ export const classicLearningExamples: Example[] = defineExamples([
     view: {
       main: 'environment',
       panel: 'Learned route',
-      charts: ['environment.fallRate', 'environment.meanReturn'],
+      charts: [FALL_RATE, 'environment.meanReturn'],
       xAxis: 'learner.rounds',
       agentValue: 'value',
       controls: ['agents', 'learner.epsilon', 'learner.alpha', 'learner.gamma'],
       scaling: {
-        measure: 'mean-return',
+        measure: FALL_RATE,
         against: 'learner.epsilon',
         from: 0,
         to: 0.2,
@@ -94,7 +98,9 @@ export const classicLearningExamples: Example[] = defineExamples([
       },
       window: 150,
       pace: 0.6,
-      fastForward: [0, 432],
+      // Before then, both learners still search, and fall about equally often.
+      start: 300,
+      fastForward: [300, 432],
       duration: 1200,
     },
   },
@@ -102,31 +108,26 @@ export const classicLearningExamples: Example[] = defineExamples([
     id: 'bandit-strategies',
     listing: { chapter: 'learning', more: 4, lesson: 'learning' },
     title: 'Bandit strategies: explore or exploit',
-    question: 'Which loses less: exploring, or staying with what pays?',
+    question: 'Should an agent explore, or stay with what pays?',
     description:
-      'Each agent pulls one arm at a time, and does not know which pays best. The strategies explore differently.',
+      'Each agent pulls one arm at a time, and does not know which pays best. To explore is to pull one at random.',
     summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
     answer: {
-      seeds: 8,
-      state(...runs) {
-        const best = 'environment.optimal';
-        const greedy = runs.find((run) => run.setting('learner.epsilon') === 0);
-        const explorers = runs.filter((run) => run.setting('learner.epsilon') !== 0);
-        if (!greedy) return undefined;
-        const winners = explorers.filter((run) => relationOf(best, run, greedy) === 'ahead');
-        const advice = winners.length === explorers.length ? 'Explore' : 'It depends how';
-        const facts = `the best arm gets ${range(best, explorers)} of the explorers’ pulls, and ${greedy.text(best)} of the greedy agents’`;
-        return conclude(greedy, best, winners.length > 0 ? advice : undefined, facts);
-      },
+      source: 'point',
+      state: contrast(
+        BEST_PULLS,
+        { ahead: 'Explore', behind: 'Stay' },
+        ([exploring, greedy], [run]) =>
+          `the best arm gets ${exploring} of the pulls if ${formatShare(numberOf(run, 'learner.epsilon'))} are random, and ${greedy} if none are`,
+      ),
     },
     suggestion: 'lower Exploration rate to 0.01.',
     action: { set: { 'learner.epsilon': 0.01 } },
     runNotes: {
       'ε-greedy': 'Explores at random',
       Greedy: 'Never explores',
-      UCB1: 'Explores rarely tried arms',
-      Thompson: 'Explores likely winners',
     },
+    labels: { [BEST_PULLS]: 'Pulls on the best arm' },
     menu: 'learner',
     sliderRanges: { agents: [5, 200], 'learner.epsilon': [0.01, 1] },
     nameRun: (setting) => (setting('learner.epsilon') === 0 ? 'Greedy' : undefined),
@@ -143,20 +144,25 @@ export const classicLearningExamples: Example[] = defineExamples([
       learner: { id: 'epsilon-greedy', epsilon: 0.1, ...banditSteps },
     },
     label: 'ε-greedy',
-    winner: 'Thompson',
     pinned: {
       Greedy: { own: ['learner.epsilon'], learner: { id: 'epsilon-greedy', epsilon: 0, ...banditSteps } },
-      UCB1: { own: ['learner'], learner: { id: 'ucb1', ...banditSteps } },
-      Thompson: { own: ['learner'], learner: { id: 'thompson', ...banditSteps } },
     },
     view: {
       main: 'environment',
       panel: 'Agents on each arm',
-      charts: ['environment.optimal', 'environment.regret'],
+      charts: [BEST_PULLS, 'environment.regret'],
       xAxis: 'learner.rounds',
       agentValue: 'regret',
       controls: ['agents', 'learner.epsilon', 'environment.change'],
-      scaling: { against: 'learner.rounds', from: 250, to: 4000, steps: 5, spacing: 'log', seeds: 4 },
+      scaling: {
+        measure: BEST_PULLS,
+        against: 'learner.epsilon',
+        from: 0,
+        to: 1,
+        steps: 11,
+        spacing: 'linear',
+        seeds: 6,
+      },
       pace: 0.5,
       fastForward: [0, 48],
       duration: 120,
@@ -217,10 +223,11 @@ export const classicLearningExamples: Example[] = defineExamples([
       agentValue: 'value',
       controls: ['agents', 'environment.matchRounds', 'learner.titForTat', 'learner.mistakes'],
       scaling: {
-        against: 'learner.mistakes',
-        from: 0,
-        to: 0.2,
-        steps: 5,
+        against: 'environment.matchRounds',
+        from: 1,
+        to: 50,
+        steps: 6,
+        spacing: 'log',
         seconds: 50,
         seeds: 6,
       },
@@ -251,7 +258,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },
     menu: 'learner',
-    sliderRanges: { agents: [3, 12], 'environment.size': [5, 12], 'environment.depth': [1, 3] },
+    sliderRanges: { agents: [3, 12], 'environment.size': [5, 9], 'environment.depth': [1, 3] },
     stillAt: 480,
     slidersReplayFrom: 0,
     replayAt: 490,

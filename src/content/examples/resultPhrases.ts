@@ -105,9 +105,3 @@ export function multiple(metric: string, run: Reading, base: Reading): string {
   if (ratio.toFixed(1) === '1.0' || Number.isNaN(ratio)) return 'about the same';
   return ratio > 1 ? `${formatNumber(ratio, 2)} times the` : `${Math.round(100 * ratio)}% of the`;
 }
-
-/** The lowest and the highest value among some runs: "51% to 79%". */
-export function range(metric: string, runs: readonly Reading[]): string {
-  const texts = runs.toSorted((a, b) => a.value(metric) - b.value(metric)).map((run) => run.text(metric));
-  return [...new Set([texts[0], texts.at(-1)])].join(' to ');
-}

@@ -1,3 +1,5 @@
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import type { Route } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { sampled } from '../../helpers/sample.ts';
@@ -165,7 +167,9 @@ test('a curve against steps holds still while the runs play', { tag: '@all' }, a
   playground,
   page,
 }) => {
-  await playground.openExample('bandit-strategies');
+  const { view, ...runs } = findShipped('playground?example=bandit-strategies')!;
+  const scaling = { against: 'learner.rounds', from: 250, to: 4000, steps: 5, seeds: 2 };
+  await playground.open(encodeLink({ ...runs, view: { ...view, scaling } }));
   await playground.seek(1);
   const curve = page.getByRole('figure', { name: / against Step limit$/ });
   await expect(curve.getByRole('img', { name: / is [\d.]+.* at / })).toBeVisible();
@@ -177,7 +181,7 @@ test('a phone and a tablet show all compared pictures at once, with their figure
   page,
   lab,
 }) => {
-  for (const [id, count] of Object.entries({ finance: 2, 'bandit-strategies': 4 })) {
+  for (const [id, count] of Object.entries({ finance: 2, 'bandit-strategies': 2 })) {
     await playground.openExample(id);
     for (const size of [
       { width: 390, height: 844 },
@@ -192,8 +196,8 @@ test('a phone and a tablet show all compared pictures at once, with their figure
     }
   }
   await expect(page.locator('.playground-pane header')).toHaveText(
-    ['ε-greedy', 'Greedy', 'UCB1', 'Thompson'].map(
-      (name) => new RegExp(`^${name}.*\\d+% optimal action rate, mean after 120\\ss`),
+    ['ε-greedy', 'Greedy'].map(
+      (name) => new RegExp(`^${name}.*\\d+% of pulls on the best arm, mean after 120\\ss`),
     ),
   );
 });

@@ -51,8 +51,8 @@ it('does not say that a crashed agent is learning', () => {
 });
 
 describe('agents on the arms of a bandit', () => {
-  const readCrowd = (run: number): PlotScene =>
-    findPlot(watch('bandit-strategies', run)(30), 'Agents on each arm');
+  const readCrowd = (run: number, changes = {}): PlotScene =>
+    findPlot(watch('bandit-strategies', run, changes)(30), 'Agents on each arm');
 
   it('brackets the greedy agents that stay on a worse arm', () => {
     const greedy = readCrowd(1);
@@ -64,7 +64,7 @@ describe('agents on the arms of a bandit', () => {
   });
 
   it('has no bracket where agents explore', () => {
-    const ucb = readCrowd(2);
+    const ucb = readCrowd(0, { learner: { id: 'ucb1', roundSeconds: 0.1 } });
     expect(total(countAgents(ucb))).toBe(30);
     expect(total(countAgents(ucb, 'Exploring'))).toBeGreaterThan(0);
     expect(ucb.bracket).toBeUndefined();
@@ -207,7 +207,12 @@ describe('the pull of the poison', () => {
       const groups = ['First honest', 'Poisoned'].map((kind) => listPlaces(scene, kind));
       expect(groups.map(({ length }) => length)).toEqual([9, 3]);
       // The label is rounded to one decimal, so the start is within 0.05 of 0.
-      expect(listLabels(scene).slice(-2)).toEqual(['9 honest began at 0', '3 poisoned at 10']);
+      expect(listLabels(scene).slice(-4)).toEqual([
+        'Server',
+        'Mean weight',
+        '9 honest began at 0',
+        '3 poisoned at 10',
+      ]);
       const [start, poison] = groups.map((places) => total(places) / places.length);
       return listPlaces(scene, 'Model').map((x) => (x - start) / (poison - start));
     });
@@ -216,7 +221,7 @@ describe('the pull of the poison', () => {
     expect(median).toHaveLength(mean.length);
     expect(Math.max(...median.map(Math.abs))).toBeLessThan(0.1);
     expect(scenes.map(countTautRopes)).toEqual([0, 3]);
-    expect(scenes.map((scene) => listLabels(scene).slice(0, -2))).toEqual([
+    expect(scenes.map((scene) => listLabels(scene).slice(0, -4))).toEqual([
       ['ignored'],
       ['round 1', '2', '3', '4', '5'],
     ]);
@@ -228,7 +233,7 @@ describe('the pull of the poison', () => {
       agents: 8,
       faults: [{ id: 'byzantine', liars: 7, who: 'last', behaviour: 'lying' }],
     });
-    expect(listLabels(scene)).toEqual(['round 1', '7 poisoned at 10']);
+    expect(listLabels(scene)).toEqual(['round 1', 'Server', 'Mean weight', '7 poisoned at 10']);
     expect(scene.lines.filter(({ look }) => look === 'area').map(({ style }) => style.colour)).toEqual([
       'wrong',
     ]);

@@ -28,7 +28,6 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
   it.each([
     ['scale-free-gossip protocol.fanout=15', 'nlogn'],
     ['raft network.meanSeconds=0.1', 'cubic'],
-    ['bandit-strategies Try', 'log'],
     ['majority-gossip', 'linear'],
   ] as const)('does not say that %s is %s, and the sweep would object', async (name, law) => {
     const document =
@@ -39,6 +38,22 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
     const [curve] = tab.curves;
     expect(findGrowthLaw(curve, tab.setup.axis.path === 'agents')?.law).not.toBe(law);
     expect(await checkLaw(tab, curve, law)).not.toEqual([]);
+  });
+
+  it('does not say that the regret of rare exploration is logarithmic, and the sweep would object', async () => {
+    const document = alone(tweakNamed('bandit-strategies Try'));
+    const scaling = {
+      against: 'learner.rounds',
+      from: 250,
+      to: 4000,
+      steps: 5,
+      spacing: 'log',
+      seeds: 4,
+    } as const;
+    const tab = await open({ ...document, view: { ...document.view, scaling } });
+    const [curve] = tab.curves;
+    expect(findGrowthLaw(curve, false)?.law).not.toBe('log');
+    expect(await checkLaw(tab, curve, 'log')).not.toEqual([]);
   });
 
   it('says only that runs fail where they do, and the sweep would object to more', async () => {

@@ -23,7 +23,9 @@ import { counterparts, ScenePainter } from './scenePainter.ts';
 export const TITLES_HEIGHT = 26;
 const TITLE_GAP = 16;
 /** The height of the piles of falls, in cells. */
-export const FALL_ROWS = 3;
+export const FALL_ROWS = 1;
+/** A pile's discs shrink only once it needs more than this many to a row. */
+const MIN_FALLS_PER_ROW = 3;
 /** The diameter of a fall's disc, as a share of the room that it has. */
 const DISC_SHARE = 0.92;
 /** A trail misses a cell's centre by up to this share of the cell, so that repeated visits stay apart. */
@@ -138,7 +140,7 @@ export function drawFalls(surface: Surface, palette: Palette, scene: GridScene, 
   const painter = new ScenePainter(surface, palette);
   const columnWidth = grid.width / scene.width;
   // With k discs to a row, a pile that is one cell wide and `FALL_ROWS` cells high holds k² × `FALL_ROWS` of them.
-  const perRow = Math.max(2, Math.ceil(Math.sqrt(Math.max(...byColumn) / FALL_ROWS)));
+  const perRow = Math.max(MIN_FALLS_PER_ROW, Math.ceil(Math.sqrt(Math.max(...byColumn) / FALL_ROWS)));
   const pitch = columnWidth / perRow;
   for (const [column, count] of byColumn.entries())
     for (const fall of range(count)) {

@@ -36,7 +36,7 @@ const BOTTOM_Y = -0.08;
 const CLASS_NAME_Y = -0.1;
 const NOTE_Y = 1.14;
 const CLIENT_Y = 2;
-const SERVER = { y: 0.7, height: 0.6, labelY: 0.22 };
+const SERVER = { y: 0.98, height: 0.4, nameY: 0.56, accuracyY: 0.24 };
 const CLIENT_HEIGHT = 0.28;
 /** The ribbons into a class are together this wide if it has an even share of the training, unless a bar is too narrow. */
 const EVEN_FLOW_WIDTH = 0.42;
@@ -206,7 +206,6 @@ function accuracyScene(
   if (hasServer)
     discs.push({
       name: 'Server',
-      text: 'Server',
       at: [namesX, SERVER.y],
       size: 'node',
       room: [0.8 * namesWidth, SERVER.height],
@@ -214,9 +213,10 @@ function accuracyScene(
       agent: 0,
     });
   const rowNames: Landmark[] = [
-    { at: [namesX, hasServer ? SERVER.labelY : 0.5], text: 'Accuracy', colour: 'ink' },
+    { at: [namesX, hasServer ? SERVER.accuracyY : 0.5], text: 'Accuracy', colour: 'ink' },
     { at: [namesX, CLASS_NAME_Y], text: 'Class' },
   ];
+  if (hasServer) rowNames.push({ at: [namesX, SERVER.nameY], text: 'Server', colour: 'ink' });
   if (hasClients)
     rowNames.push(
       { at: [namesX, CLIENT_Y], text: 'Clients', colour: 'ink' },

@@ -26,15 +26,15 @@ const MIN_ROWS = 3;
 /** The width of a group, and of the lane around its weight. */
 const LANE_WIDTH = 0.26;
 const LINE_Y = 0.67;
-const MODEL_SIZE = 0.24;
+const MODEL_SIZE = 0.18;
 const EARLIER_SIZE = 0.06;
 const GROUP = { y: 0.29, height: 0.42 };
 /** A hop of `fullWidth` or more has the full height. Narrow ones go without a label, or are not drawn. */
 const HOP = { height: 0.24, fullWidth: 0.18, minLabelled: 0.05, minDrawn: 0.01 };
 /** Arrows climb by `rise` towards the model, and end `gap` before the wall's middle. */
 const WALL = { bottom: 0.26, top: 0.84, width: 0.026, rise: 0.24, gap: 0.016 };
-/** The first hop's label has a word, so others keep this far from it. */
-const FIRST_LABEL_REACH = 0.11;
+/** The labels of the first hop and of the model have a word, so others keep this far from them. */
+const WORD_REACH = 0.11;
 const LABEL_OFFSET = 0.06;
 /** The line spans at least this difference in weight. */
 const MIN_SPAN = 1;
@@ -180,7 +180,9 @@ function drawHops(rounds: readonly PoisonedRound[], xOf: (weight: number) => num
       look: width < HOP.minLabelled ? undefined : 'thick',
     });
     const distance = Math.abs(to - places[0]);
-    const isClear = landmarks.length === 0 || Math.abs(top[0] - landmarks[0].at[0]) > FIRST_LABEL_REACH;
+    const isClear =
+      landmarks.length === 0 ||
+      [landmarks[0].at[0], places[rounds.length]].every((x) => Math.abs(top[0] - x) > WORD_REACH);
     if (isClear && distance - reach >= HOP.minLabelled)
       landmarks.push({
         at: [top[0], top[1] + LABEL_OFFSET],
@@ -215,7 +217,6 @@ function drawModel(rounds: readonly PoisonedRound[], xOf: (weight: number) => nu
     return {
       ...disc,
       style: GLOBAL,
-      text: 'Server',
       agent: SERVER,
       room: [0.75 * LANE_WIDTH, MODEL_SIZE],
     };
@@ -280,8 +281,10 @@ function drawPull(
     ...(isApart ? cause.lines : []),
   ];
   const landmarks = isApart ? [...cause.landmarks] : [];
+  landmarks.push({ at: [x, LINE_Y + MODEL_SIZE / 2 + LABEL_OFFSET], text: 'Server', colour: GLOBAL.colour });
   // Both lanes' labels fit under the picture only if the lanes are near its ends.
   const honestLabelY = Math.abs(poisonX - startX) > 2.5 * LANE_WIDTH ? 0 : 1;
+  if (honestLabelY === 0) landmarks.push({ at: [0.5, 0], text: 'Mean weight' });
   if (honest.count > 0)
     landmarks.push(
       labelLane(startX, honestLabelY, `${honest.count} honest began at ${format(start)}`, HONEST),
