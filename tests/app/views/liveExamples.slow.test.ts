@@ -136,8 +136,13 @@ const LOOKS: Record<string, typeof lookAtScene> = {
 };
 
 describe.each(sampledById(examples, 9, 'example'))('$id', ({ id, document }) => {
-  const { main = 'network', panel } = document.view;
-  const look = LOOKS[main === 'compare' ? comparedPicture(catalog, document) : main];
+  const { main = 'network' } = document.view;
+  // An example that opens on Summary has its messages in Live, the first of its pictures.
+  const { picture, panel } = document.display?.pictures?.at(0) ?? {
+    picture: main === 'compare' ? comparedPicture(catalog, document) : main,
+    panel: document.view.panel,
+  };
+  const look = LOOKS[picture];
   // Only the stage needs the warm-up, because it replays finished tasks.
   const start = (look === lookAtStage && document.view.start) || 0;
   const runs = main === 'compare' ? [document, ...document.pinned] : [document];
