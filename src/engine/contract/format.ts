@@ -73,9 +73,9 @@ export function displayUnit(magnitude: number, unit: string): DisplayUnit {
   return { unit, factor: 1 };
 }
 
-/** Changes regular plurals only: "steps", but not "entries" or "batches". */
+/** Changes regular plurals only: "steps" and "entries", but not "batches". */
 export const singularOf = (unit: string): string =>
-  /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit;
+  /^[a-z]{3,}(?<![hi]e)s$/.test(unit) ? unit.slice(0, -1) : unit.replace(/^([a-z]{3,})ies$/, '$1y');
 
 /**
  * A number with its unit: "200 ms", "20%", "1.5 MB", "40/s". Percentages are given from 0 to 100. Values that are

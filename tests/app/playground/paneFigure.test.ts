@@ -95,3 +95,16 @@ it('says “so far” of the steps that agents have spent learning', () => {
   const snapshot = takeSnapshot({ document: card, runs: [{ seeds }], time: 4, horizon: 20 }, new Map());
   expect(describePaneFigure(snapshot, 0, steps).measure).toBe('steps spent learning so far');
 });
+
+it.each([
+  ['Entries lost', 1, 'entry lost now'],
+  ['Entries lost', 2, 'entries lost now'],
+  ['Committed commands', 1, 'committed command now'],
+  ['Training loss', 1, 'training loss now'],
+])('after the figure, names %s at %d as “%s”', (label, value, words) => {
+  const counted = { id: 'protocol.counted', label, unit: '', help: '' };
+  const series = { times, values: times.map(() => value) };
+  const seeds = [{ metrics: [counted], series, seconds: 4, finished: false }];
+  const snapshot = takeSnapshot({ document: plain, runs: [{ seeds }], time: 4, horizon: 20 }, new Map());
+  expect(describePaneFigure(snapshot, 0, counted).measure).toBe(words);
+});

@@ -2,6 +2,7 @@
 import { inSentence } from '../../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
+import { singularOf } from '../../../engine/contract/format.ts';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { hasAssumedKinds } from '../../../document/customWorkflow.ts';
 import { mainFigureOf, RATE_PREFIX } from '../../../document/presentation.ts';
@@ -9,7 +10,7 @@ import { findAction, nameAction } from '../../../document/settle.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
-import { capitalize, formatFigure, formatTime } from '../../../document/format.ts';
+import { capitalize, formatFigure, formatTime, isPlural } from '../../../document/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
 
@@ -32,6 +33,12 @@ export interface PaneFigure extends HeaderFigure {
 
 export const nameMetric = ({ display }: PlaygroundDocument, { id, short, label }: MetricInfo): string =>
   inSentence(display?.labels?.[id] ?? short ?? label);
+
+/** "1 entry lost", "1 committed command". A longer name stays as it is, since its verb may have to agree. */
+function nameOne(name: string): string {
+  const words = name.split(' ');
+  return words.length > 2 ? name : words.map((word) => (isPlural(word) ? singularOf(word) : word)).join(' ');
+}
 
 /** The period in the unit of the charts' x-axis. That is time, or a counter such as episodes. */
 function describePeriod(snapshot: Snapshot, run: number, { span }: Figure): string | undefined {
@@ -138,7 +145,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const unit = isLogarithm || name.split(' ')[0] === metric.unit ? '' : metric.unit;
   const period = isStopwatch || isCatchingUp ? '' : namePeriod(snapshot, figure, metric, hasBefore);
   const words = [
-    name,
+    figure.value === 1 && metric.unit === '' ? nameOne(name) : name,
     isLogarithm && !name.includes('(log') && '(logarithm)',
     period,
     hasAssumedKinds(scenario) && '(assumed)',

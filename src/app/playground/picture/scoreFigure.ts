@@ -14,6 +14,7 @@ import { describePaneFigure, nameMetric, type PaneFigure } from './paneFigure.ts
 /** A name as it follows its figure: "25 s until all know", "6% of requests missed", "90% of runs recover". */
 function nameAfterFigure(label: string, unit: string): string {
   const name = inSentence(label).replace(/^(mean |average |time (?=until |to |per |in |without ))/, '');
+  if (unit === 'B') return name.replace(/^bytes /, '');
   return unit === '%' && isPlural(name.split(' ')[0]) ? `of ${name.replace(' that ', ' ')}` : name;
 }
 
