@@ -425,9 +425,9 @@ it.each(['small-world-gossip', 'scale-free-gossip'])('%s links each informed age
   expect([pairs.length / 2, new Set(pairs).size]).toEqual([informed - 1, informed]);
 });
 
-it('flooding draws every link as used, and Plumtree a tree', () => {
+it('flooding draws every link as used, and Plumtree a tree, also early in an update', () => {
   const countLinks = (run: number): number =>
-    (readGlyphs(look('plumtree', 2.69, run).world).find(({ kind }) => kind === 'links')?.pairs?.length ?? 0) /
+    (readGlyphs(look('plumtree', 1.6, run).world).find(({ kind }) => kind === 'links')?.pairs?.length ?? 0) /
     2;
   expect([0, 1].map(countLinks)).toEqual([27, 81]);
 });

@@ -10,26 +10,18 @@ export interface CopyCounts {
   serial: number;
   /** The duplicates, by agent. Empty unless a small network is recorded. */
   counts: Uint32Array;
-  /** By agent, the neighbours that its copies came from. Empty unless a small network is recorded. */
-  senders: number[][];
 }
 
-export function createCopyCounts({ n, graph, log }: Host): CopyCounts {
-  const showsCounts = log && n <= MAX_NUMBERED_AGENTS;
-  const showsLinks = showsCounts && !graph.complete;
-  return {
-    serial: -1,
-    counts: new Uint32Array(showsCounts ? n : 0),
-    senders: showsLinks ? Array.from({ length: n }, () => []) : [],
-  };
-}
+export const createCopyCounts = ({ n, log }: Host): CopyCounts => ({
+  serial: -1,
+  counts: new Uint32Array(log && n <= MAX_NUMBERED_AGENTS ? n : 0),
+});
 
 /** Call it for every message that brings the update at index `slot` of `host.items` to `agent`. */
 export function countCopy(
   copies: CopyCounts,
   host: Host,
   agent: number,
-  from: number,
   slot: number,
   isDuplicate: boolean,
 ): void {
@@ -38,11 +30,7 @@ export function countCopy(
   if (host.items.bodies[slot] !== null) return;
   const serial = host.items.serial[slot];
   if (serial < copies.serial) return;
-  if (serial > copies.serial) {
-    copies.counts.fill(0);
-    copies.senders = copies.senders.map(() => []);
-  }
+  if (serial > copies.serial) copies.counts.fill(0);
   copies.serial = serial;
   if (isDuplicate) copies.counts[agent] += 1;
-  copies.senders.at(agent)?.push(from);
 }

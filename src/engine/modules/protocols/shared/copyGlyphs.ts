@@ -1,6 +1,6 @@
-/** The glyphs that show how many duplicates of the latest update each agent received, and the links that carried it. */
+/** The glyphs that show how many duplicates of the latest update each agent received, and the links that carry it. */
 import type { Glyph } from '../../../contract/explanation.ts';
-import { edgeCount } from '../../../contract/graph.ts';
+import { degree, edgeCount, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { CopyCounts } from './copyCounts.ts';
 import { newestSlot } from './seenSet.ts';
@@ -14,12 +14,14 @@ function mayHaveDuplicates({ copies }: { copies: CopyCounts }, { graph, n }: Hos
   return hasCounted && hasMoreEdgesThanTree;
 }
 
+/** A flood uses every link, also those that the latest update has yet to reach. */
 export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
   kind: 'links',
   label: USED_LINK_LABEL,
   colour: 'ink',
-  applies: (state, host) => state.copies.senders.length > 0 && mayHaveDuplicates(state, host),
-  read: ({ copies }, _host, _values, agent) => copies.senders[agent],
+  applies: (state, host) => !host.graph.complete && mayHaveDuplicates(state, host),
+  read: (_state, { graph }, _values, agent) =>
+    Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k)),
 };
 
 export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {

@@ -90,7 +90,7 @@ export function acceptAtSource(seen: SeenSet, host: Host, agent: number, slot: n
  */
 export function acceptIfNew(seen: SeenSet, host: Host, agent: number, from: number, slot: number): boolean {
   if (!isCurrent(host, slot)) return false;
-  if (host.log) countCopy(seen.copies, host, agent, from, slot, hasSeen(seen, agent, slot));
+  if (host.log) countCopy(seen.copies, host, agent, slot, hasSeen(seen, agent, slot));
   if (hasSeen(seen, agent, slot)) {
     host.redundant();
     return false;

@@ -37,7 +37,7 @@ export function receiveGossip(
 ): void {
   if (!isCurrent(host, slot)) return;
   const isNew = !hasSeen(state.seen, agent, slot);
-  if (host.log) countCopy(state.copies, host, agent, from, slot, !isNew);
+  if (host.log) countCopy(state.copies, host, agent, slot, !isNew);
   setEager(state, agent, from, isNew);
   if (isNew) return deliver(state, host, values, agent, slot, from);
   host.log?.followed(agent, RULES.duplicate);
