@@ -13,10 +13,6 @@ const ACCEPTED_LOSSES: Record<string, string[]> = {
   'cheap-or-strong.phone': ['dropped: no right answer given'],
   // On a phone, these do not fit in the smallest type.
   'workflow-patterns.phone': ['dropped: slowest: mean 4.7 s', 'dropped: All wait for the slowest'],
-  'raft-figure-8.phone': [
-    'dropped: timed out first; won 3 of 5 votes',
-    'dropped: timed out first; has 2 of 5 votes',
-  ],
 };
 
 const { drawStill, runExample } = await importWithFixedFont(() => import('./pictures/draw.ts'));

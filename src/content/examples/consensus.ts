@@ -62,7 +62,8 @@ export const consensusExamples: Example[] = defineExamples([
       state(...runs) {
         const [isLostAlone, isLostUnderNewer] = runs.map((run) => run.value('protocol.overwritten') > 0);
         if (isLostUnderNewer) return 'An entry on a majority is lost, as no newer entry commits it in time.';
-        if (isLostAlone) return 'It can be lost until a newer entry also reaches a majority.';
+        if (isLostAlone)
+          return 'An entry that a majority holds is overwritten, unless a newer entry also reaches a majority.';
         return runs[0].setting('protocol.noOp')
           ? 'With a no-op after each election, no entry that a majority holds is lost.'
           : 'The script takes another course, and no entry that a majority holds is lost.';
@@ -71,9 +72,8 @@ export const consensusExamples: Example[] = defineExamples([
     suggestion: 'crash agent 2.',
     action: { crash: [2], from: 1.06, effect: 'one running server has the entry' },
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
-    stillAt: 1.3,
+    stillAt: 1.5,
     slidersReplayFrom: 0,
-    slidersResumeAt: 0.8,
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
       agents: 5,
@@ -85,7 +85,8 @@ export const consensusExamples: Example[] = defineExamples([
     commands: overwriteScript,
     label: 'Newer entry cut off',
     pinned: { 'Newer entry replicated': { own: [], commands: commitScript } },
-    summaryView: {},
+    winner: 'Newer entry replicated',
+    summaryView: { panel: 'Logs by term', opens: true },
     view: {
       main: 'network',
       charts: ['protocol.overwritten', 'protocol.committed'],
@@ -95,7 +96,8 @@ export const consensusExamples: Example[] = defineExamples([
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
       pace: 0.08,
-      fastForward: [0, 1.1],
+      // The old entry has just reached a majority, and the two scripts part here.
+      start: 0.88,
       duration: 1.7,
     },
   },
@@ -148,14 +150,12 @@ export const consensusExamples: Example[] = defineExamples([
       'protocol.timeoutMax': [0.15, 2],
       'network.meanSeconds': [0.01, 0.5],
     },
-    // Keeps a run's label true after edits. `setting` reads this run's parameters, and `others` those of the rest.
+    // A name depends on the timeouts alone, so that it holds at every latency of the curve.
     nameRun(setting, others) {
       const [shortest, longest] = timeoutsOf(setting);
-      if (timesOutEarly(setting))
-        return others.some((other) => timeoutsOf(other)[1] < longest)
-          ? 'Longer, still too short'
-          : 'Timeout under a round trip';
-      if (longest > shortest && others.every((other) => timeoutsOf(other)[1] < longest))
+      const longestOfOthers = others.map((other) => timeoutsOf(other)[1]);
+      if (others.length > 0 && longest < Math.min(...longestOfOthers)) return 'Shorter timeout';
+      if (others.length > 0 && longest > Math.max(shortest, ...longestOfOthers))
         return 'Longer, random timeout';
       return `Timeout of ${[...new Set([shortest, longest])].join('–')} s`;
     },
@@ -190,7 +190,7 @@ export const consensusExamples: Example[] = defineExamples([
         spacing: 'linear',
       },
       controls: ['agents', 'protocol.timeoutMin', 'protocol.timeoutMax', 'network.meanSeconds'],
-      pace: 0.17,
+      pace: 0.25,
       duration: 6,
     },
   },

@@ -3,7 +3,7 @@ import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import type { Conclusion, Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { type CardFinding, say, type Wording } from './finding.ts';
+import { type CardFinding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, sizeOf, SLIGHT } from './lines.ts';
 import { conclude, contrast, count, numberOf, sortBySetting, YES_IF_LOWER } from './resultPhrases.ts';
 
@@ -25,7 +25,13 @@ function wordHubs({ current, at, general, hasOtherSettings }: CardFinding): Word
   if (hasOtherSettings) return general;
   // Only a scale-free graph has a number of links for each new agent.
   const hasHubs = typeof current.setting('topology.links') === 'number';
-  return say`The rumour reaches all ${sizeOf(at)} in ${formatSeconds(current.now.mean)}.${hasHubs && ' Hubs tend to hear it first, because so many neighbours can tell them.'}`;
+  return say`The rumour reaches all ${sizeOf(at)} in ${formatSeconds(current.now.mean)}.${hasHubs && ' Hubs tend to hear it first and most often, because so many neighbours can tell them.'}`;
+}
+
+function wordPruning({ designs: [tree, flood], general, hasOtherSettings }: CardFinding): Wording {
+  if (hasOtherSettings || !tree.beats(flood)) return general;
+  const share = formatQuantity((100 * tree.now.mean) / flood.now.mean, '%', 2);
+  return say`${named(tree)} prunes the links that bring duplicates, so it sends only ${share} as many bytes as ${named(flood, 'a flood')}.`;
 }
 
 function wordDetection({ current, at, general, hasOtherSettings }: CardFinding): Wording {
@@ -67,7 +73,7 @@ export const gossipExamples: Example[] = defineExamples([
     suggestion: 'raise Fanout to 3.',
     action: { set: { 'protocol.fanout': 3 } },
     menu: 'topology',
-    sliderRanges: { agents: [50, 600], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
+    sliderRanges: { agents: [50, 500], 'protocol.fanout': [1, 8], 'network.meanSeconds': [0.05, 5] },
     stillAt: 8,
     slidersReplayFrom: 18,
     keywords: 'push gossip, epidemic protocol, hubs, Barabási–Albert, rumour spreading, flooding, broadcast',
@@ -78,12 +84,14 @@ export const gossipExamples: Example[] = defineExamples([
       protocol: { id: 'gossip', mode: 'push' },
       environment: oneRumour,
     },
-    summaryView: {},
+    summaryView: { opens: true },
     view: {
       main: 'network',
       panel: DEGREE_PICTURE,
       charts: ['environment.spread'],
-      scaling: { measure: 'time', from: 16, to: 256 },
+      eachAgent: true,
+      // The last agent's wait for a hub varies widely, so a mean of few runs would zigzag.
+      scaling: { measure: 'time', from: 16, to: 256, seeds: 24 },
       controls: ['agents', 'protocol.fanout', 'network.meanSeconds', 'network.loss'],
       size: 'degree',
       pace: 1,
@@ -230,17 +238,7 @@ export const gossipExamples: Example[] = defineExamples([
       'Plumtree drops each link that brings a duplicate, which leaves a tree. Flooding keeps using every link.',
     summary:
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
-    answer: {
-      state(tree, flood) {
-        const duplicates = 'world.redundant';
-        const facts = `${tree.text(duplicates)} of Plumtree’s messages are duplicates, and ${flood.text(duplicates)} of a flood’s`;
-        const grafts = tree.value('protocol.grafts');
-        if (numberOf(tree, 'network.loss') > 0 && grafts >= 1)
-          return `Lost packets break the tree: ${facts}.`;
-        const verdict = tree.value(duplicates) < flood.value(duplicates) / 2 ? 'Mostly' : 'Not here';
-        return conclude(tree, duplicates, verdict, facts);
-      },
-    },
+    answer: { word: wordPruning },
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
     menu: 'protocol',
@@ -270,11 +268,11 @@ export const gossipExamples: Example[] = defineExamples([
     label: 'Plumtree',
     pinned: { 'Flooding every link': { own: ['protocol'], protocol: { id: 'flooding' } } },
     view: {
-      charts: ['world.redundant', 'world.bytes'],
+      charts: ['world.bytes', 'world.redundant'],
       scaling: { from: 28, to: 224 },
       controls: ['agents', 'protocol.graftDelays', 'environment.meanSeconds', 'network.loss'],
       colour: 'news',
-      pace: 0.145,
+      pace: 0.5,
       duration: 14,
     },
   },
@@ -355,6 +353,8 @@ export const gossipExamples: Example[] = defineExamples([
       controls: ['agents', 'protocol.periodSeconds', 'protocol.indirect', 'network.loss'],
       colour: 'belief',
       pace: 1,
+      // The crashed member is in the picture from the start, and the first suspicion follows soon.
+      start: 5,
       fastForward: [1.5, 10.5],
       duration: 60,
     },

@@ -21,7 +21,7 @@ describe('after a tweak', () => {
     ['cheap-or-strong', 'agents', 11, 'Cheap vote'],
     ['quorums', 'protocol.write', 1, 'Write to 1, read from 2'],
     ['fedavg', 'environment.alpha', 50, 'Nearly even data (α = 50)'],
-    ['paxos-duel', 'protocol.timeoutMax', 0.5, 'Timeout of 0.15–0.5 s'],
+    ['paxos-duel', 'protocol.timeoutMax', 0.5, 'Shorter timeout'],
     ['raft-figure-8', 'protocol.noOp', true, 'Newer entry cut off'],
   ])('%s with %s = %s is named “%s”', (id, path, value, name) => {
     expect(runLabels(catalog, tweaked(id, path, value))[0]).toBe(name);

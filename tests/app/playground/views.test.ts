@@ -95,9 +95,16 @@ it('an example with a summary opens on one of its pictures, and switches both wa
   expect(summarized.length).toBeGreaterThan(0);
   for (const { id, document } of summarized) {
     let { view } = document;
-    const opensOnSummary = ['pbft', 'partition', 'paxos-duel', 'quorums', 'fedavg', 'predator-prey'].includes(
-      id,
-    );
+    const opensOnSummary = [
+      'pbft',
+      'partition',
+      'paxos-duel',
+      'quorums',
+      'raft-figure-8',
+      'scale-free-gossip',
+      'fedavg',
+      'predator-prey',
+    ].includes(id);
     const [first, second] = opensOnSummary ? ['Summary', 'Live'] : ['Live', 'Summary'];
     for (const expected of [first, second, first]) {
       const pictures = listExamplePictures([], { ...document, view }, viewNames);

@@ -74,9 +74,10 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
     );
   expect(logsAt(0.36).caption).toBe('Entry 2 is on only 2 of 5');
   expect(logsAt(0.52).caption).toBe('The leaders of terms 2 and 3 each wrote an entry 2');
-  expect(listServers(0.52, 'On a majority')).toEqual([]);
-  expect(listServers(1, 'On a majority')).toEqual([0, 1, 2]);
+  expect(listServers(0.52, 'Reached a majority')).toEqual([]);
+  expect(listServers(1, 'Reached a majority')).toEqual([0, 1, 2]);
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
+  expect(listServers(1.5, 'Reached a majority')).toEqual([0, 1, 2]);
 });
 
 it('the merged stack has a tile for each update, and the single total loses one side’s partitioned ones', () => {

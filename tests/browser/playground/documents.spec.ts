@@ -30,6 +30,8 @@ test('the address holds actions and pinned runs, and the engine reproduces them'
   page,
 }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Live');
+  await playground.click('Each agent');
   await playground.click('Keep this run');
   await playground.choose('Add chart', 'world.dropped');
   await playground.seek(0.2);

@@ -9,7 +9,6 @@ test('Each agent shows the hubs, selects both ways, follows the run, and is kept
   const chart = playground.chart('Each agent');
   const bars = chart.getByRole('img', { name: /^One bar/ });
   await playground.openExample('scale-free-gossip');
-  await playground.click('Each agent');
   await playground.seek(0.7);
   await expect(bars).toHaveAccessibleName(/Messages received \(per second.*Highest: Agent 0 \(hub\)/);
   await expect(playground.chart('Coverage')).toHaveCount(0);

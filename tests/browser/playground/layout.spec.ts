@@ -99,6 +99,7 @@ test('a card opens with its description and Try after work on a new scenario', {
 
 test('Search runs the commands of the menus, or opens a menu at a setting', async ({ playground }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Each agent');
   await playground.show('Network');
   await search(playground, 'Keep this run');
   await expect(playground.view.getByRole('region')).toHaveCount(2);

@@ -12,6 +12,7 @@ test('a failed worker is reported, and Reset runs the same scenario again', asyn
     };
   });
   await playground.openExample('scale-free-gossip');
+  await playground.click('Each agent');
   await playground.type('Fanout', '3');
   await page.evaluate(() => dispatchEvent(new Event('fail-workers')));
   await playground.button('Play').click();
@@ -28,6 +29,7 @@ test('a worker that ends without an error leaves Save working, and Reset recover
   page,
 }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Each agent');
   await playground.type('Fanout', '3');
   await Promise.all(page.workers().map((worker) => worker.evaluate('setTimeout(() => self.close())')));
   await playground.button('Play').click();

@@ -18,7 +18,7 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
   playground,
 }) => {
   await playground.openExample('scale-free-gossip');
-  await playground.click('Summary');
+  await playground.click('Each agent');
   await expect(playground.view.getByRole('img', { name: /Hubs: \d+% told/ })).toBeVisible();
   await playground.show('Network');
   await expect(playground.view.getByRole('img', { name: /200 agents and \d{3} links/ })).toBeVisible();
@@ -32,7 +32,6 @@ test('1. gossip spreads over a scale-free graph of 200 agents with hubs', { tag:
 test('a graph without hubs is drawn as a network, alone or beside one with hubs', async ({ playground }) => {
   const network = playground.view.getByRole('img', { name: /200 agents and \d+ links/ });
   await playground.openExample('scale-free-gossip');
-  await playground.click('Summary');
   await playground.choose('Topology', 'Ring');
   await expect(network).toBeVisible();
   await playground.click('Undo');
@@ -112,6 +111,7 @@ test.describe('without a picture of hubs', () => {
 
 test('2. fanout and packet loss act in the middle of a run', async ({ playground, page }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Each agent');
   await playground.seek(0.25);
   const unchanged = await playground.lastValue('Coverage');
   await playground.seek(0.1);
@@ -313,6 +313,8 @@ test('11. each of the four industries has its own view and results', { tag: '@al
 
 test('12. gossip runs among 10,000 agents', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Live');
+  await playground.click('Each agent');
   await playground.type('Agents', '10,000');
   await expect(playground.view.getByRole('img', { name: /10,000 agents and [\d,]{5,} links/ })).toBeVisible();
   await playground.seek(0.8);

@@ -50,6 +50,7 @@ test('a network drawn by hand runs, and its link gives the same run in the CLI',
   page,
 }) => {
   await playground.openExample('scale-free-gossip');
+  await playground.click('Each agent');
   await startFromOneAgent(playground);
   await trace(playground, [CENTRE, LEFT], 'Added Agent 1, linked to Agent 0.');
   await trace(playground, [BOTTOM], 'Added Agent 2.');

@@ -42,7 +42,7 @@ it.each<[string, string, Value, RegExp]>([
     /it takes 24 servers to recover from a brief spike\. If retries are rationed, 9/,
   ],
   ['retry-storm', 'environment.spikeFactor', 1.5, /^Both systems recover/],
-  ['plumtree', 'network.loss', 0.3, /^Lost packets break the tree/],
+  ['plumtree', 'network.loss', 0.3, /some updates do not reach every agent for Plumtree/],
   ['quorums', 'network.loss', 0.95, /^Reads do not finish in either run/],
   ['workflow-patterns', 'environment.failureRate', 0.5, /% of the runs fail/],
   ['model-poisoning', 'faults.0.liars', 0, /^Accuracy with no attackers/],

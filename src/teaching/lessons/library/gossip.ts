@@ -3,7 +3,7 @@ import { fromExample, playableExample } from './fromExample.ts';
 
 const views = ['network', 'charts'] as const;
 const randomPeers = { title: 'Gossip with random peers', topology: { id: 'complete' } };
-const view = { charts: ['environment.spread'], size: undefined, panel: undefined };
+const view = { charts: ['environment.spread'], eachAgent: undefined, size: undefined, panel: undefined };
 
 export const gossip: BuiltInLesson = {
   id: 'gossip',

@@ -12,6 +12,8 @@ import { CANDIDATE, LEADER, type State } from './state.ts';
 
 /** Up to this many entries of several terms get cells that are wide enough for longer texts. */
 const MAX_WIDE_ENTRIES = 4;
+/** With more empty columns, a phone has no room for those texts. */
+const MIN_WIDE_ENTRIES = 3;
 const MAX_SHOWN_ENTRIES = 10;
 const MAX_SHOWN_SERVERS = 50;
 const MAX_NAMED_SERVERS = 9;
@@ -22,6 +24,7 @@ const STRIP_ENTRIES = 4;
 const TERM_HUES: readonly Hue[] = ['blue', 'purple', 'cyan', 'green', 'ochre'];
 const NO_OP: SceneStyle = { label: 'Start of a term', colour: 'grey', pale: true };
 const OVERWRITTEN: SceneStyle = { label: 'Overwritten', colour: 'wrong' };
+const ON_MAJORITY = 'Reached a majority';
 const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 const ENTRY_KEY: SceneStyle = { label: 'End of log (pale: uncommitted)', colour: 'blue', glyph: '1' };
 const TERM_KEY: SceneStyle = { label: 'Log terms (pale: uncommitted)', colour: 'blue', glyph: '1' };
@@ -65,7 +68,11 @@ function createCell(state: State, agent: number, index: number, termPrefix?: str
         pale: !isCommitted,
       };
   if (lastOverwrite?.index === index && lastOverwrite.servers.includes(agent))
-    return { style: OVERWRITTEN, text: `${termPrefix ?? ''}${lastOverwrite.oldTerm}→${term}` };
+    return {
+      style: OVERWRITTEN,
+      text: `${lastOverwrite.oldTerm}→${term}`,
+      mark: 2 * lastOverwrite.copies > servers.length ? ON_MAJORITY : undefined,
+    };
   // Terms are left out only while there is one, whose no-op is the first entry.
   const commandText = isCommitted ? '✓' : undefined;
   const plainText = isNoOp ? 'start' : commandText;
@@ -78,7 +85,7 @@ function createCell(state: State, agent: number, index: number, termPrefix?: str
   return {
     style,
     text: termPrefix === undefined ? plainText : `${termPrefix}${term}`,
-    mark: isAtStake ? 'On a majority' : undefined,
+    mark: isAtStake ? ON_MAJORITY : undefined,
   };
 }
 
@@ -153,7 +160,7 @@ function describeLogs(state: State, { n, alive }: Host, firstIndex: number): str
   if (!isOverwriteShown) return describeOldEntry(state);
   const { index, oldTerm, newTerm, copies } = lastOverwrite;
   return 2 * copies > n && newTerm > oldTerm
-    ? `Entry ${index} was on ${copies} of ${n}, but a log with a later term won`
+    ? `Entry ${index} was on ${copies} of ${n}, yet term ${newTerm} overwrote it`
     : `A new leader overwrote entry ${index}, which was on ${copies} of ${n}`;
 }
 
@@ -200,7 +207,7 @@ export function scenes(state: State, host: Host): Scene[] {
   const longest = Math.max(...shown.map(({ log }) => lastLogIndex(log)));
   const hasSeveralTerms = shown.some(({ log }) => lastLogTerm(log) > 1);
   const hasWideCells = hasSeveralTerms && longest <= MAX_WIDE_ENTRIES;
-  const lastIndex = Math.max(MAX_WIDE_ENTRIES, longest);
+  const lastIndex = Math.max(hasWideCells ? MIN_WIDE_ENTRIES : MAX_WIDE_ENTRIES, longest);
   const count = Math.min(lastIndex, MAX_SHOWN_ENTRIES);
   const firstIndex = lastIndex - count + 1;
   const indices = Array.from({ length: count }, (_, i) => firstIndex + i);
@@ -226,7 +233,6 @@ export function scenes(state: State, host: Host): Scene[] {
       hidesLegend: isPlain,
       main: beforeAndAfter.length === 0,
       rowTitle: hasWideCells ? undefined : 'Entry',
-      columnTitle: hasWideCells ? 'Nobody votes for a log that ends in an older term' : undefined,
       columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
       rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
       strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest, hasWideCells) : undefined,
