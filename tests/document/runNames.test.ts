@@ -8,6 +8,7 @@ import { lineupOf, runLabels, runNotesOf } from '../../src/document/lineup.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
 import { loadLink } from '../../src/document/links/load.ts';
 import { documentToJson } from '../../src/document/links/savedFile.ts';
+import { translateQuestion } from '../../src/document/links/translateQuestion.ts';
 import { withOwnValues } from '../../src/document/ownEdits.ts';
 import { blankDocument } from '../../src/document/presentation.ts';
 import { reviseDocument } from '../../src/document/revise.ts';
@@ -85,7 +86,34 @@ describe('an author’s name for a run', () => {
     expect(labels).toEqual([undefined, 'W=3 R=3']);
   });
 
-  it('outlasts only another seed if the run is alone', () => {
+  it('stays on a stored run without a rival, whose user may have typed it', () => {
+    const alone = stored('My setup', []);
+    expect(runLabels(catalog, tweak(tweak(alone, 'agents', 7), 'protocol.read', 1))).toEqual(['My setup']);
+    const swapped = { ...alone.scenario, protocol: { id: 'flooding' } };
+    expect(reviseDocument(catalog, alone, swapped).label).toBeUndefined();
+  });
+
+  it('goes with an option that it calls by its other name, also for the receiver of a link', () => {
+    const question = translateQuestion('climbing').document;
+    for (const opened of [question, loadLink(encodeLink(question)).document])
+      expect(runLabels(catalog, tweak(opened, 'learner.shares', 'sensation'))[0]).toBe('Q-learning');
+  });
+
+  it('does not give way to the name of a mitigation that is switched off, or to "Kept"', () => {
+    const step = fromExample('self-healing', {
+      changes: { remedies: [{ id: 'heal' }] },
+      label: 'Self-healing',
+      pinned: { 'No healing': { own: ['remedies.heal'], remedies: [] } },
+      views: ['compare'],
+      controls: [],
+    }).playground!;
+    const off = tweak(step, 'remedies.0.enabled', false);
+    expect(runLabels(catalog, off)).toEqual(['No healing (copy)', 'No healing']);
+    const same = { ...step, pinned: [{ ...step.pinned[0], label: undefined, scenario: step.scenario }] };
+    expect(runLabels(catalog, same)).toEqual(['Self-healing', 'Edited design']);
+  });
+
+  it('goes from a run that is alone with the size that it quotes', () => {
     const alone = stored('5 agents', []);
     expect(reviseDocument(catalog, alone, { ...alone.scenario, seed: 9 }).label).toBe('5 agents');
     expect(tweak(alone, 'agents', 7).label).toBeUndefined();

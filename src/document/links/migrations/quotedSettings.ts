@@ -8,6 +8,7 @@ import { listOwned } from '../../givenLabels.ts';
 import { nameSettingAt } from '../../ownSettings.ts';
 import { type Catalog, modulesOf, parametersOf } from '../../parameters.ts';
 import { formatParamValue } from '../../quantity.ts';
+import { originalOf } from '../exampleLink.ts';
 
 const wordsOf = (text: string): string[] =>
   text
@@ -15,18 +16,24 @@ const wordsOf = (text: string): string[] =>
     .replace(/(?<=\d),(?=\d{3})/g, '')
     .match(/\d+(?:\.\d+)?|\p{L}+/gu) ?? [];
 
-/** The size if the label has its number, a module if it has its name, and a parameter if it has its key and value. */
+/** The other name that an option has in brackets, as in "None (independent)". */
+const aliasOf = (option: string): string[] => /\((\p{L}[^)]*)\)$/u.exec(option)?.slice(1) ?? [];
+
+/**
+ * The size if the label has its number, a module if it has its name, and a parameter if it has its key and value, or its
+ * option's other name.
+ */
 function listQuoted(catalog: Catalog, { label = '', scenario }: PinnedRun): string[] {
   const words = wordsOf(label);
   const has = (text: string): boolean => wordsOf(text).every((word) => words.includes(word));
   const paths = modulesOf(catalog, scenario).flatMap((module) => [
     ...(has(module.choice.id) || has(module.description.label) ? [module.path] : []),
     ...parametersOf(module)
-      .filter(({ path, param, value }) =>
-        [param.label, path.slice(module.path.length)].some((name) =>
-          has(`${name} ${formatParamValue(param, value)}`),
-        ),
-      )
+      .filter(({ path, param, value }) => {
+        const shown = formatParamValue(param, value);
+        const phrases = [param.label, path.slice(module.path.length)].map((name) => `${name} ${shown}`);
+        return [...phrases, ...(param.kind === 'choice' ? aliasOf(shown) : [])].some(has);
+      })
       .map(({ path }) => path),
   ]);
   return [
@@ -41,7 +48,8 @@ export function withQuotedSettings(
 ): PlaygroundDocument {
   const runs = runsOf(document);
   const isStored = (run: PinnedRun): boolean => run.label !== undefined && !designOf(document, run);
-  if (runs.length === 1 || !runs.some(isStored)) return document;
+  const isLoneExample = runs.length === 1 && originalOf(document)?.label !== undefined;
+  if (isLoneExample || !runs.some(isStored)) return document;
   const catalog = describeModules();
   function withQuoted<Run extends PinnedRun>(run: Run): Run {
     const owned = listOwned(run.linked || run === runs[0] ? runs : [run]);
