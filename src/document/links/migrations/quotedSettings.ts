@@ -4,11 +4,10 @@
  */
 import type { PinnedRun, PlaygroundDocument } from '../../../content/schema/document.ts';
 import { designOf, runsOf } from '../../designs.ts';
-import { listOwned } from '../../givenLabels.ts';
+import { findLabelledExample, listOwned } from '../../givenLabels.ts';
 import { nameSettingAt } from '../../ownSettings.ts';
 import { type Catalog, modulesOf, parametersOf } from '../../parameters.ts';
 import { formatParamValue } from '../../quantity.ts';
-import { originalOf } from '../exampleLink.ts';
 
 const wordsOf = (text: string): string[] =>
   text
@@ -48,7 +47,7 @@ export function withQuotedSettings(
 ): PlaygroundDocument {
   const runs = runsOf(document);
   const isStored = (run: PinnedRun): boolean => run.label !== undefined && !designOf(document, run);
-  const isLoneExample = runs.length === 1 && originalOf(document)?.label !== undefined;
+  const isLoneExample = runs.length === 1 && findLabelledExample(document) !== undefined;
   if (isLoneExample || !runs.some(isStored)) return document;
   const catalog = describeModules();
   function withQuoted<Run extends PinnedRun>(run: Run): Run {
