@@ -10,6 +10,18 @@ const comparisonViews = ['compare', 'stage', 'environment', 'network', 'charts']
 const scaling = { tile: true, from: 1, to: 16, steps: 5, seeds: 36 };
 /** The prediction is made beside the first task, which both runs have finished by then. */
 const comparison = { charts, scaling, time: 15, pace: 80, duration: 2400, window: 0 };
+const growingTeam = playableExample('how-many', {
+  label: 'Decentralized',
+  pinned: {
+    Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...sharedBudget } },
+    'Single agent': {
+      own: ['architecture', 'architecture.tries'],
+      agents: 1,
+      architecture: { id: 'single', ...sharedBudget, tries: 'all' },
+    },
+  },
+  views: ['scaling'],
+});
 
 export const teams: BuiltInLesson = {
   id: 'more-agents',
@@ -103,18 +115,9 @@ export const teams: BuiltInLesson = {
       {
         title: 'Growing the team',
         text: 'A divisible task has 12 steps of one second each, and a “Deadline” of 8 seconds. A team shares one token budget and retries while it can. Follow the “Decentralized” team, in which every agent reads every other agent’s messages.',
-        ...playableExample('how-many', {
-          label: 'Decentralized',
-          pinned: {
-            Centralized: { own: ['architecture'], architecture: { id: 'centralized', ...sharedBudget } },
-            'Single agent': {
-              own: ['architecture', 'architecture.tries'],
-              agents: 1,
-              architecture: { id: 'single', ...sharedBudget, tries: 'all' },
-            },
-          },
-          views: ['scaling'],
-        }),
+        ...growingTeam,
+        // The example has no single agent, so its texts do not apply.
+        playground: growingTeam.playground && { ...growingTeam.playground, example: undefined },
         controls: ['agents', 'environment.deadlineSeconds'],
         prediction: {
           prompt: 'As this team grows from 2 to 24 agents, the share of correct steps…',
