@@ -202,6 +202,18 @@ describe('a drawing', () => {
     });
   });
 
+  it('is not a link’s scheduled change of the map', async () => {
+    const controller = await openExample('q-learning');
+    const { scenario } = controller.state.document;
+    const change = { do: 'set', path: 'environment.map', value: map, time: 50 } as const;
+    await schedule(controller, change);
+    const reader = await reopen(controller);
+    await reader.reset();
+    await reader.setParameter('seed', 2);
+    expect(reader.state.document.commands).toEqual([change]);
+    expect(reader.state.document.scenario.environment).toEqual(scenario.environment);
+  });
+
   it('is in the row that is ticked next', async () => {
     const controller = await openExample('q-learning', 5);
     await controller.send(walls);
@@ -245,6 +257,7 @@ describe('a drawing', () => {
     await controller.setParameter('environment.board', 'blocking');
     const run = { scenario: { environment: { board: 'blocking' } }, commands: [] };
     expect(controller.state.document).toMatchObject({ ...run, pinned: [run] });
+    expect(controller.state.report?.lines.join()).toContain('no longer applies');
   });
 
   it.each([
