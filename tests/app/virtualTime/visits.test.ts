@@ -5,6 +5,7 @@
 import { expect, it, onTestFinished } from 'vitest';
 import { Random } from '../../tools/fuzz/random.ts';
 import { trialCount } from '../../helpers/sample.ts';
+import { expectTruePins } from './actual.ts';
 import { drawMachine } from './machine.ts';
 import {
   type ActionName,
@@ -122,7 +123,10 @@ it.each(listSeeds())('plays on and reaches the results of a fresh page: seed %i'
   const offered = isTour ? tourActions : compares ? compareActions : inExample;
   for (let count = 0; count < ACTIONS_PER_VISIT; count++) {
     // A later action could end a stall, so some are checked at once. Others follow before the page has caught up.
-    if (random.chance(0.4)) await expectPlayback(visit);
+    if (random.chance(0.4)) {
+      await expectPlayback(visit);
+      expectTruePins(page.controller.state, explain(visit, 'every pin agrees with the recording'));
+    }
     await browser.loop.wait(random.pick([20, 100, 500]));
     await visit.act(random.pick(offered));
   }
