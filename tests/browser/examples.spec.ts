@@ -17,6 +17,7 @@ const WINDOWS = [PROJECTOR, { width: 390, height: 844 }];
 const CROWDED = new Set(['raft', 'team-designs', 'crdts', 'partition', 'specialists', 'retry-storm']);
 /** Loading the page takes longer than checking an example, so several share one. */
 const EXAMPLES_PER_PAGE = 14;
+const EMPTY_TILES = '.playground-side .playground-tile:not(:has(.x-axis, .each-agent))';
 const whole = { ratio: 0.99 };
 
 async function expectExampleSlide(app: LessonDriver, { id, question }: Example): Promise<void> {
@@ -27,7 +28,7 @@ async function expectExampleSlide(app: LessonDriver, { id, question }: Example):
   await app.stopPresenting();
 }
 
-/** Large plots, at most 48 controls, and a left column that needs no scrolling. */
+/** Large plots, few controls, and a left column that needs no scrolling. */
 async function expectRoomyLayout(app: LessonDriver, { id }: Example): Promise<void> {
   const { page } = app;
   await app.openExample(id);
@@ -35,7 +36,7 @@ async function expectRoomyLayout(app: LessonDriver, { id }: Example): Promise<vo
   await expect.soft(app.button('All parameters'), id).toBeInViewport(whole);
   await expect.soft(page.locator('.playground-settings > :last-child'), id).toBeInViewport(whole);
 
-  await expect(page.locator('.playground-side .playground-tile:not(:has(.x-axis))'), id).toHaveCount(0);
+  await expect(page.locator(EMPTY_TILES), id).toHaveCount(0);
   const plots = await page.evaluate(measurePlots);
   expect.soft(plots.length, id).toBeGreaterThan(0);
   // Under a scaling curve that leads the page, the time chart has the smaller share.
@@ -61,7 +62,7 @@ async function skipAhead(app: LessonDriver, { title, document }: Example): Promi
 /** No label is cut or covers another. */
 async function expectClearLabels(app: LessonDriver, { id }: Example): Promise<void> {
   const { page } = app;
-  await expect(page.locator('.playground-side .playground-tile:not(:has(.x-axis))')).toHaveCount(0);
+  await expect(page.locator(EMPTY_TILES)).toHaveCount(0);
   for (const size of WINDOWS) {
     await page.setViewportSize(size);
     await expect(page.locator('canvas.viz-layer').first()).not.toHaveAttribute('aria-label', 'Loading');

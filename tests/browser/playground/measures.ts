@@ -1,7 +1,11 @@
-/** Runs in the page: the controls that are on the screen or that scrolling brings there. */
+/**
+ * Runs in the page: the controls that are on the screen or that scrolling brings there. The outcomes in a team's picture
+ * are left out, since their number depends on how far the run has played.
+ */
 export const countControls = (): number =>
   [...document.querySelectorAll('a[href], button, input, select, textarea, summary, [role=slider]')].filter(
     (control) =>
+      !control.matches('.stage-end') &&
       control.checkVisibility({ opacityProperty: true, visibilityProperty: true }) &&
       control.getBoundingClientRect().bottom > 0,
   ).length;
