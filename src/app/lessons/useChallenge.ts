@@ -88,6 +88,12 @@ export function useChallenge(
     };
   }, []);
 
+  const gradesActions = step.challenge !== undefined;
+  useEffect(() => {
+    controller.store.setState({ gradesActions });
+    return () => controller.store.setState({ gradesActions: false });
+  }, [controller, gradesActions]);
+
   /** Cancels the check in progress, if any, and returns the signal for the next. */
   function replaceRequest(): AbortSignal {
     request.current?.abort();

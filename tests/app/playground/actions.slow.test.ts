@@ -1,6 +1,8 @@
 /** An action belongs to the document, and the run says what came of it. */
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { noticeStore } from '../../../src/app/common/store/notices.ts';
+import { attemptOf } from '../../../src/app/lessons/store/challenge.ts';
+import { applyChanges, changesOf } from '../../../src/app/lessons/store/changes.ts';
 import { combineModule, showModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
@@ -212,6 +214,24 @@ describe('a drawing', () => {
     await reader.setParameter('seed', 2);
     expect(reader.state.document.commands).toEqual([change]);
     expect(reader.state.document.scenario.environment).toEqual(scenario.environment);
+  });
+
+  it('stays an action in a challenge, which Check grades and Reset clears', async () => {
+    const controller = await openExample('shared-q-learning', 5);
+    controller.store.setState({ gradesActions: true });
+    const start = controller.state.document;
+    const step = { controls: ['agents'] };
+    await controller.send(walls);
+    await controller.setParameter('agents', 4);
+    const shown = controller.state.document;
+    const graded = applyChanges(step, start, changesOf(step, start, attemptOf(start, shown)));
+    expect(graded.actions).toMatchObject([{ ...walls, time: 5 }]);
+    const { environment } = start.scenario;
+    const run = { scenario: { environment }, commands: graded.commands };
+    expect(shown).toMatchObject({ ...run, pinned: [run] });
+    await controller.reset();
+    const blank = { scenario: { environment }, commands: [] };
+    expect(controller.state.document).toMatchObject({ ...blank, pinned: [blank] });
   });
 
   it('is in the row that is ticked next', async () => {
