@@ -11,10 +11,11 @@ import { documentToJson } from '../../src/document/links/savedFile.ts';
 import { translateQuestion } from '../../src/document/links/translateQuestion.ts';
 import { withOwnValues } from '../../src/document/ownEdits.ts';
 import { blankDocument } from '../../src/document/presentation.ts';
-import { reviseDocument } from '../../src/document/revise.ts';
+import { reviseDocument, swapDesign } from '../../src/document/revise.ts';
 import type { Value } from '../../src/engine/contract/params.ts';
 import { nameDesign } from '../../src/findings/general/names.ts';
 import { fromExample } from '../../src/teaching/lessons/library/fromExample.ts';
+import { robustness } from '../../src/teaching/lessons/library/robustness.ts';
 import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
 
 const editRival = (document: PlaygroundDocument, values: Record<string, Value>): PlaygroundDocument => ({
@@ -84,6 +85,12 @@ describe('an author’s name for a run', () => {
     ]);
     const labels = tweak(three, 'protocol.read', 1).pinned.map(({ label }) => label);
     expect(labels).toEqual([undefined, 'W=3 R=3']);
+  });
+
+  it('stays on a rival of another size when the current run gets another module', () => {
+    const step = robustness.lesson.steps[0].playground!;
+    const swapped = reviseDocument(catalog, step, swapDesign(catalog, step.scenario, 'centralized'));
+    expect(runLabels(catalog, swapped)).toEqual(['Centralized', 'Single agent']);
   });
 
   it('stays on a stored run without a rival, whose user may have typed it', () => {
