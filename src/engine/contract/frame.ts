@@ -28,6 +28,16 @@ export interface ChannelInfo {
   categories?: readonly string[];
   /** The colour of each category. By default, colours follow from the categories' names and order. */
   colours?: readonly Hue[];
+  /** The categories that views treat specially, by index. By default, they follow from the categories' names. */
+  meanings?: {
+    /** That of leading or working agents. */
+    main?: number;
+    /** The lead can pass to another agent, so the network does not put the leader in its centre. */
+    isElected?: boolean;
+    byzantine?: number;
+    /** Those of crashed agents, as in a failure detector. They stay visible after the crash. */
+    down?: readonly number[];
+  };
 }
 
 export interface MessageKind {

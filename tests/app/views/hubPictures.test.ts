@@ -34,5 +34,5 @@ it('marks a crashed agent in the picture of who has how many links', () => {
   const points = readScenes(world, 0).flatMap((scene) =>
     scene.kind === 'plot' && scene.caption === 'one spoke per link' ? (scene.points ?? []) : [],
   );
-  expect(points.filter(({ style }) => style.label === 'Crashed').map(({ agent }) => agent)).toEqual([3]);
+  expect(points.filter(({ style }) => style.colour === 'wrong').map(({ agent }) => agent)).toEqual([3]);
 });

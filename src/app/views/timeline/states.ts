@@ -4,7 +4,8 @@ import type { ChannelInfo } from '../../../engine/contract/frame.ts';
 import type { RunData } from '../../session/runData.ts';
 import type { Colour } from '../drawing/draw/palette.ts';
 import { capitalize } from '../../common/format.ts';
-import { categoryColour, isByzantine } from '../drawing/draw/encoding.ts';
+import { categoryColour } from '../drawing/draw/encoding.ts';
+import { meaningsOf } from '../drawing/draw/meanings.ts';
 import type { Interval } from './lanes.ts';
 import type { TimeRange } from './window.ts';
 
@@ -31,9 +32,10 @@ export function findStateChannel(channels: readonly ChannelInfo[], ids: readonly
  */
 function bandColours(channel: ChannelInfo, categories: readonly string[]): (Colour | undefined)[] {
   const resting = channel.colours?.includes('paleGrey') ? 'grid' : 'muted';
-  return categories.map((name, index) => {
+  const { byzantine } = meaningsOf(channel);
+  return categories.map((_, index) => {
     const colour = categoryColour(channel, index);
-    return isByzantine(name) || colour === resting ? undefined : colour;
+    return index === byzantine || colour === resting ? undefined : colour;
   });
 }
 

@@ -50,6 +50,8 @@ interface Reason {
 export interface Outcomes {
   solved: number;
   solvedLabel?: string;
+  /** Heads the solved branch where "Solved" does not fit what is counted. */
+  solvedName?: string;
   /** Those of the solved tasks that a plain vote would have failed, or in which a teammate caught an omission. */
   saved?: Reason;
   /** The failures that are particular to the way of working. */
@@ -161,7 +163,7 @@ function splitAttempts({ read, team }: ComparedRun, runs: readonly ComparedRun[]
 function splitItems({ read }: ComparedRun): Outcomes {
   const solved = read(INTACT);
   const lost: Reason = { label: 'lost', percent: 100 - solved, outcome: 'failed' };
-  return { ...withRest(solved, lost), solvedLabel: 'intact' };
+  return { ...withRest(solved, lost), solvedLabel: 'intact', solvedName: 'Intact' };
 }
 
 /** For one of the `runs`. Undefined if `score` does not count tasks, or while it has no value. */
@@ -202,7 +204,8 @@ export function listBranches(outcomes: Outcomes): Branch[] {
     has: TaskOutcome,
     lacks?: TaskOutcome,
   ): void => {
-    if (percent > 0) parts.push({ kind, outcome: { label, percent, has, lacks } });
+    const name = kind === 'right' ? outcomes.solvedName : undefined;
+    if (percent > 0) parts.push({ kind, name, outcome: { label, percent, has, lacks } });
   };
   add('right', shares.solved, solvedLabel, 'solved', saved?.outcome);
   if (saved) add('saved', shares.saved, saved.label, saved.outcome);

@@ -53,6 +53,8 @@ export interface LegendItem {
   weights?: readonly number[];
   /** The picture can be read without it, so a long legend keeps it behind a button. */
   minor?: boolean;
+  /** Only some of these things are drawn, as the label says. */
+  isSample?: boolean;
 }
 
 export const SWATCH_HEIGHT = 14;
@@ -162,6 +164,7 @@ export function asSample(item: LegendItem, sampling: number, things: string): Le
     ...item,
     label: `${item.label}${SAMPLE_REMARK}`,
     quantity: item.label,
+    isSample: true,
     help: [samplingNote(sampling, things), item.help].filter(Boolean).join(' '),
   };
 }

@@ -1,10 +1,8 @@
 import { range } from 'd3';
-import { findMainCategory } from '../../drawing/draw/encoding.ts';
 import type { NetworkFrame } from './frame.ts';
 
 /** The one running agent in the picture's main state, such as Raft's leader, unless there are none or several. */
-export function findLeader({ colours: { categories, classes }, alive }: NetworkFrame): number | undefined {
-  const main = categories && findMainCategory(categories);
+export function findLeader({ colours: { main, classes }, alive }: NetworkFrame): number | undefined {
   const leaders = range(classes.length).filter((agent) => alive[agent] && classes[agent] === main);
   return leaders.length === 1 ? leaders[0] : undefined;
 }

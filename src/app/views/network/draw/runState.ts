@@ -1,6 +1,7 @@
 import type { Graph } from '../../../../engine/contract/graph.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { isLattice, treeLayout } from '../layout/layouts.ts';
+import { meaningsOf } from '../../drawing/draw/meanings.ts';
 import { isTiled } from './glyphs.ts';
 import { MarkSpacing } from './markSpacing.ts';
 import { collectMarks, type MarkOptions, type MessageMark } from './messageMarks.ts';
@@ -30,9 +31,7 @@ const RELAYOUT_GROWTH = 1.3;
 
 /** Replicas stay on the ring, because a leader is a hub only until the next election. */
 const hasElectedLeader = ({ recording }: RunData): boolean =>
-  recording.channels.some(({ categories }) =>
-    categories?.some((name) => /^(leader|primary|coordinator)$/i.test(name)),
-  );
+  recording.channels.some((channel) => meaningsOf(channel).isElected);
 
 const latestStates = new WeakMap<RunData, NetworkRunState>();
 

@@ -34,9 +34,8 @@ export const noteSizeOf = ({ unit, bounds }: StageRow): number =>
 function nameBranch(branch: Branch, hasLoss: boolean): string {
   const { label, percent } = branch.outcome;
   if (namesCause(branch)) return branch.namesTasks ? `${percent}% of tasks ${label}` : describeBranch(branch);
-  if (label === 'wrong') return 'Failed';
-  if (branch.kind === 'other' && hasLoss) return 'Other failures';
-  return label.startsWith('solved') ? 'Solved' : label[0].toUpperCase() + label.slice(1);
+  if (branch.kind === 'other') return hasLoss ? 'Other failures' : 'Failed';
+  return branch.name ?? 'Solved';
 }
 
 /** The end of the branch `kept` gets room for a case. The branch `drained` has left the river before the outlet. */

@@ -13,6 +13,8 @@ export interface Outcome extends OutcomeFilter {
 export interface Branch {
   kind: 'right' | 'saved' | 'lost' | 'other';
   outcome: Outcome;
+  /** Takes the place of "Solved" at the end of the branch that went right. */
+  name?: string;
   /** The header counts something else, such as steps, so its end says that its share is one of tasks. */
   namesTasks?: boolean;
   hidesShare?: boolean;

@@ -43,6 +43,7 @@ const lockChannel: DeploymentChannel = {
   label: 'Lock',
   categories: ['idle', 'working', 'has the lock', 'waits for the lock'],
   colours: ['paleGrey', 'blue', 'ink', 'grey'],
+  meanings: { main: 1 },
   read(state, host, values) {
     const { lockedBy, lockQueue } = state;
     const waiting = new Set(lockQueue);
@@ -110,6 +111,7 @@ export const deploymentChannels = (isMonolith: boolean): DeploymentChannel[] => 
     label: 'Replica state',
     categories: ['serving', 'spare', 'starting', 'draining', 'down'],
     colours: ['blue', 'grey', 'paleBlue', 'ochre', 'wrong'],
+    meanings: { down: [DOWN] },
     read: ({ status }, host) => perAgent(host, (agent) => (host.alive[agent] ? status[agent] : DOWN)),
   },
   ...(isMonolith ? [lockChannel, progressChannel, neededLockChannel, missingWritesChannel] : []),

@@ -132,6 +132,7 @@ export const pool = defineArchitecture<typeof params, PoolState>({
       label: 'Activity',
       categories: ['idle', 'working'],
       colours: ['grey', 'blue'],
+      meanings: { main: 1 },
       read: ({ runs }) => runs.map((run) => (run === null ? 0 : 1)),
     },
     lastResultChannel,

@@ -43,6 +43,7 @@ export const detectorChannel: Channel<DetectorStats> = {
   label: 'Detector status',
   categories: ['alive', 'falsely suspected', 'down, undetected', 'down and suspected'],
   colours: ['grey', 'wrong', 'cyan', 'ochre'],
+  meanings: { down: [UNDETECTED, DETECTED] },
   read: ({ suspectedBy }, host) =>
     perAgent(host, (agent) => {
       const isSuspected = suspectedBy[agent] > 0;

@@ -179,7 +179,7 @@ export const funnelLayout: FlowLayout<Scene> = {
           ? [{ label: 'Idle', mark: 'symbol', colour: palette.grid } as const]
           : []),
         ...(scene.rule ? [{ label: 'Holds the lock', mark: 'symbol', colour: palette.ink } as const] : []),
-        { label: 'Request (a sample)', mark: 'box', colour: marks.pieceColour('moving') },
+        { label: 'Request (a sample)', isSample: true, mark: 'box', colour: marks.pieceColour('moving') },
       ],
       note: noteSample(workers.length, scene.workerCount, 'worker'),
       description: `${scene.rule?.text ?? 'No lock'}. Workers: ${countStates(workers)}. They serve ${formatReading(readFigure(context, scene.served))} requests a second.`,

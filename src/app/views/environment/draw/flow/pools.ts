@@ -218,7 +218,7 @@ export const poolsLayout: FlowLayout<Scene> = {
       ),
       legend: [
         { label: 'Has found its audience’s favourite', mark: 'symbol', colour: palette.series[BLUE] },
-        { label: 'Try (a sample)', mark: 'box', colour: marks.pieceColour('moving') },
+        { label: 'Try (a sample)', isSample: true, mark: 'box', colour: marks.pieceColour('moving') },
       ],
       note: noteSample(seats.length, context.data.n, 'recommender'),
       description: `Best guesses: ${countStates(seats.map(({ guess }) => ({ state: nameOption(scene, guess) })))}. ${describeMisfits(misfits)}.`,

@@ -144,7 +144,7 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
       ...drawn,
       areas,
       legend: [
-        ...legend.filter(({ label }) => label !== 'Crashed'),
+        ...legend.filter(({ mark }) => mark !== 'crashed'),
         { label: 'Crashed', mark: 'crashed', colour: crashColour },
       ],
       description: `${drawn.description} Crashed agents: ${crashed.size}.`,

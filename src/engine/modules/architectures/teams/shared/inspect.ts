@@ -15,6 +15,7 @@ export const lastResultChannel = {
   label: 'Latest result',
   categories: attemptResults.map((code) => (code === OPEN ? 'none yet' : resultLabels[code].toLowerCase())),
   colours: ['grey', 'blue', 'wrong', 'purple', 'paleWrong'] as const,
+  meanings: { main: attemptResults.indexOf(RIGHT) },
   read: ({ totals }: { totals: Totals }): Uint8Array =>
     totals.lastResult.map((code) => attemptResults.indexOf(code)),
 };

@@ -6,6 +6,7 @@ export const roleChannel: Channel = {
   label: 'Role',
   categories: ['worker', 'orchestrator'],
   colours: ['grey', 'purple'],
+  meanings: { main: 1 },
   read(_state, host) {
     const orchestrator = host.alive.indexOf(1);
     return perAgent(host, (agent) => Number(agent === orchestrator));

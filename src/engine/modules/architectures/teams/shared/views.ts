@@ -85,6 +85,7 @@ const activityChannel = <V>(isPeerCheck?: PeerCheckTest<V>): Channel<ShownState,
   label: 'Activity',
   categories: ['idle', 'working', 'planning or reviewing', ...(isPeerCheck ? ['peer check'] : [])],
   colours: isPeerCheck ? ['grey', 'blue', 'ink', 'cyan'] : ['grey', 'blue', 'ink'],
+  meanings: { main: 1 },
   read: ({ run }, host, values) =>
     perAgent(host, (agent) => {
       if (run === null) return IDLE;

@@ -85,6 +85,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       label: 'Forecast',
       categories: ['silent', 'good', 'bad'],
       colours: ['grey', 'green', 'purple'],
+      meanings: { main: 1 },
       read: ({ forecast }) => forecast,
     },
     {

@@ -66,6 +66,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       label: 'Activity',
       categories: ['idle', 'reviewing legitimate', 'reviewing fraud'],
       colours: ['grey', 'blue', 'wrong'],
+      meanings: { main: 1 },
       read: ({ alerts, currentAlert }, host) =>
         perAgent(host, (agent) => {
           const alert = alerts.get(currentAlert[agent]);

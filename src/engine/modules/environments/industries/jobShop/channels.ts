@@ -13,6 +13,7 @@ export const channels: readonly Channel<JobShopState, Values>[] = [
     label: 'Machine state',
     categories: ['idle', 'busy', 'waiting for scheduled job', 'no machine'],
     colours: ['paleGrey', 'blue', 'grey', 'paleGrey'],
+    meanings: { main: 1 },
     read: (state, host, { rule }) =>
       perAgent(host, (agent) => {
         const machines = agentMachines(state, host, agent);

@@ -24,7 +24,8 @@ const ARROW_STEPS = 12;
 const rumourStyles = {
   informed: { label: 'Informed', colour: 'blue' },
   uninformed: { label: 'Uninformed', colour: 'grey' },
-  crashed: { label: 'Crashed', colour: 'wrong' },
+  // The view crosses out a crashed agent, and has an entry for that in its legend.
+  crashed: { label: '', colour: 'wrong' },
   told: { label: 'Message that informed', colour: 'pink' },
 } as const;
 

@@ -19,6 +19,7 @@ export const activityChannel: Channel<ProcessState> = {
   label: 'Activity',
   categories: ['idle', 'waiting for tokens', 'waiting for a slot', 'working'],
   colours: ['paleGrey', 'grey', 'grey', 'blue'],
+  meanings: { main: 3 },
   read: ({ activity }, host) =>
     perAgent(host, (agent) => (activity[agent] === STARTING ? WORKING : activity[agent])),
 };

@@ -24,6 +24,7 @@ export const clientChannels: readonly Channel<ClientServerState>[] = [
     label: 'Role',
     categories: ['client', 'server', 'Byzantine'],
     colours: ['grey', 'ink', 'wrong'],
+    meanings: { main: 1, byzantine: 2 },
     read: (_state, host) => perAgent(host, (agent) => roleOf(host, agent)),
   },
   ...trainingChannels,

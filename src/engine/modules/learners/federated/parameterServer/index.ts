@@ -111,6 +111,7 @@ export const parameterServer = defineLearner<typeof params, ParameterServerState
       label: 'Role',
       categories: ['computing', 'waiting', 'server', 'Byzantine'],
       colours: ['blue', 'grey', 'ink', 'wrong'],
+      meanings: { main: 2, byzantine: 3 },
       read: ({ waiting }, host) =>
         perAgent(host, (agent) => {
           if (host.byzantine[agent]) return ROLE.byzantine;

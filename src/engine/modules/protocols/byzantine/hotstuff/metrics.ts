@@ -34,6 +34,7 @@ export const channels: HotStuffProtocol['channels'] = [
     label: 'Role',
     categories: ['replica', 'leader', 'Byzantine', 'Byzantine leader'],
     colours: ['grey', 'ink', 'wrong', 'wrong'],
+    meanings: { main: 1, isElected: true, byzantine: 2 },
     read: ({ replicas }, { n, byzantine }, values) =>
       replicas.map(({ view }, agent) => {
         const isLeader = leaderOfView({ n, values }, view) === agent;

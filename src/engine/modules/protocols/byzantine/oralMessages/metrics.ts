@@ -78,6 +78,7 @@ export const channels: OralProtocol['channels'] = [
     label: 'Role',
     categories: ['lieutenant', 'commander', 'traitor', 'traitorous commander'],
     colours: ['grey', 'ink', 'wrong', 'wrong'],
+    meanings: { main: 1 },
     read: (_state, host) =>
       perAgent(host, (agent) => {
         const isLoyal = host.byzantine[agent] === HONEST;
@@ -90,6 +91,7 @@ export const channels: OralProtocol['channels'] = [
     label: 'Decision',
     categories: ['undecided', 'retreat', 'attack', 'commander'],
     colours: ['grey', 'ochre', 'blue', 'ink'],
+    meanings: { main: 3 },
     read: ({ decided }, host) =>
       perAgent(host, (agent) => {
         if (agent === COMMANDER) return COMMANDS;

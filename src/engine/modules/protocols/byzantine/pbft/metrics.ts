@@ -31,6 +31,7 @@ export const channels: PbftProtocol['channels'] = [
     label: 'Role',
     categories: ['backup', 'primary', 'changing view', 'Byzantine', 'Byzantine primary'],
     colours: ['grey', 'ink', 'paleBlue', 'wrong', 'wrong'],
+    meanings: { main: 1, isElected: true, byzantine: 3 },
     read: ({ replicas }, { n, byzantine }) =>
       replicas.map((replica, agent) => {
         const primary = isPrimary(n, agent, replica);

@@ -67,6 +67,7 @@ function createChannels<S, V>(adapter: ProtocolAdapter<S, V>): Channel<S>[] {
       label: 'Value',
       categories: ['prefers 0', 'prefers 1', 'decided 0', 'decided 1', 'Byzantine'],
       colours: ['paleOchre', 'paleBlue', 'ochre', 'blue', 'wrong'],
+      meanings: { byzantine: 4 },
       read(state, { n, byzantine }) {
         const decisions = adapter.getDecisions(state);
         return Array.from({ length: n }, (_, agent) => {

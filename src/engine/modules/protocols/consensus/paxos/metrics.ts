@@ -26,6 +26,7 @@ export const channels: PaxosProtocol['channels'] = [
     label: 'Role',
     categories: ROLES,
     colours: ['grey', 'paleBlue', 'ink', 'cyan'],
+    meanings: { main: 2, isElected: true },
     read: ({ servers, acceptors }) => servers.map(({ role }, agent) => (agent < acceptors ? role : LEARNER)),
   },
   {

@@ -21,6 +21,7 @@ export const channels: RaftProtocol['channels'] = [
     label: 'Role',
     categories: ['follower', 'pre-candidate', 'candidate', 'leader', 'observer'],
     colours: ['grey', 'paleBlue', 'blue', 'ink', 'cyan'],
+    meanings: { main: 3, isElected: true },
     read: ({ servers }) =>
       servers.map(({ role, log }, agent) =>
         role !== FOLLOWER || isVoter(latestConfiguration(log), agent) ? role : OBSERVER,

@@ -17,6 +17,7 @@ export const channels: TwoPhaseProtocol['channels'] = [
     label: 'State',
     categories: ['idle', 'prepared', 'blocked', 'coordinator'],
     colours: ['grey', 'paleBlue', 'wrong', 'ink'],
+    meanings: { main: 3, isElected: true },
     read: ({ participants }, { alive }) =>
       participants.map(({ prepared }, agent) => {
         if (agent === COORDINATOR) return COORDINATING;

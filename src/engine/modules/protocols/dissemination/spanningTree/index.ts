@@ -91,6 +91,7 @@ export const spanningTree = defineProtocol<typeof params, TreeState>({
       label: 'Tree role',
       categories: ['detached', 'leaf', 'internal', 'root'],
       colours: ['grey', 'paleBlue', 'blue', 'ink'],
+      meanings: { main: 3 },
       read: ({ root, parent, children }, host) =>
         perAgent(host, (agent) => {
           if (root[agent] === agent) return ROOT;

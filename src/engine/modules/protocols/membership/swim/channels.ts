@@ -41,6 +41,7 @@ export const channels: readonly Channel<SwimState>[] = [
       'down and declared dead',
     ],
     colours: ['grey', 'wrong', 'purple', 'cyan', 'ochre', 'blue'],
+    meanings: { down: [3, 4, 5] },
     read: (state, host) =>
       perAgent(host, (member) => (host.alive[member] ? 0 : FIRST_DOWN_CATEGORY) + worstStatus(state, member)),
   },

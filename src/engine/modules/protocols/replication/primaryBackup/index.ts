@@ -74,6 +74,7 @@ export const primaryBackup = defineProtocol<typeof params, State>({
       label: 'Role',
       categories: ['backup', 'primary'],
       colours: ['grey', 'ink'],
+      meanings: { main: 1, isElected: true },
       read: ({ replicas }, host) => perAgent(host, (agent) => (replicas[agent].primary === null ? 0 : 1)),
     },
   ],
