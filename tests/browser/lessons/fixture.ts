@@ -91,6 +91,8 @@ export function waitForText(page: Page, text: string, needsPicture = true): Prom
       );
     },
     [text, needsPicture ? 'figure, .architecture-bar, .code' : 'h1'],
+    // A page is busy until its curve is measured, which takes longer than an action on two shared cores.
+    { timeout: 45_000 },
   );
 }
 

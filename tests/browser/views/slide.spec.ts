@@ -75,6 +75,15 @@ test('a challenge’s slide has the step’s title and the goal’s region, and 
   );
 });
 
+test('a step whose page has no headline has none on its slide', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('lessons/robustness/1');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  expect(await readSlide(page)).toMatch(/^Redundancy: ask seven Vote \S+ steps correct/);
+});
+
 test('a slide states the rule of each design, as its page does', { tag: '@all' }, async ({
   playground,
   page,

@@ -2,11 +2,10 @@
  * The parts of a slide, mounted out of sight while it is made. The page itself may lack any of them, as on a phone
  * or around an enlarged picture. The pictures are the page's own, so that a paused one is exported as it stands.
  */
-import { type ReactNode, type Ref, use, useEffect, useState } from 'react';
+import { type ReactNode, type Ref, useEffect, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { hasSteps } from '../../../document/presentation.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
-import { ChartGoalsContext } from '../charts/chartGoals.ts';
 import { ChartList } from '../charts/ChartList.tsx';
 import { FrameCurves, useFramePlan } from '../charts/FrameCharts.tsx';
 import { useController, usePlayground, useRunLabels } from '../context.ts';
@@ -68,14 +67,13 @@ export function HiddenPage({ ref, report }: HiddenPageProps): ReactNode {
   const views = useViews({ canWriteCode: useAllows('document'), shortcuts: false });
   usePicture(views);
   const { Headline, hidesCharts, measured } = useSource();
-  const { parts, curve } = useHost();
+  const { parts } = useHost();
   const { curves } = useFramePlan(views.offered);
   const isAsked = usePlayground('showsWhy');
   const showsWhy = useOffersWhy() && isAsked && curves > 0;
   const showsRanking = useShowsRanking();
-  // A lesson that withholds its answer does so on its slide too. A headline could solve a challenge.
-  const isChallenge = use(ChartGoalsContext) !== null;
-  const hasHeadline = parts.includes('curves') && curve !== 'revealed' && !isChallenge;
+  // While the answer is hidden, the headline's place holds only the button that shows it.
+  const hasHeadline = parts.includes('headline') && parts.includes('curves');
   return createPortal(
     <div ref={ref} className="slide-parts" inert>
       <SlideReportContext value={report}>

@@ -74,9 +74,8 @@ export function readSlide(sources: SlideSources): Slide {
   const { title, question = title, description } = headingOf(catalog, document);
   // A map's title claims more than a headline, so the slide keeps the assumption that the description states.
   const premise = parts.mapTitle && description ? [description] : [];
-  const headline = parts.headline?.wording.some(({ text }) => text)
-    ? (scalingHeadline ?? parts.headline)
-    : undefined;
+  const shown = scalingHeadline ?? parts.headline;
+  const headline = shown?.wording.some(({ text }) => text) ? shown : undefined;
   const causes = readCauses(parts);
   // The curve has its own remark.
   const leftOut = causes?.rows.length || scalingHeadline ? noteActions(document) : '';
