@@ -112,7 +112,7 @@ test('a combined lesson is saved as a file, which opens again or names its error
   await app.press('Present');
   await app.press('QR code');
   await expect(page.getByRole('dialog')).toContainText('only the current step');
-  await page.goto((await app.scanQrCode()) ?? '');
+  await page.goto(await app.scanQrCode());
   await expect(app.picker('Lesson step')).toContainText('1 of 1: Ten times the agents');
 });
 

@@ -1,6 +1,6 @@
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import jsQR from 'jsqr';
+import decodeQR from 'qr/decode.js';
 import { reach } from '../../../src/node/generate/screenshots/controls.ts';
 import { watch } from '../lab.ts';
 import { test as base, expect, PlaygroundDriver } from '../playground/fixture.ts';
@@ -51,7 +51,7 @@ export class LessonDriver extends PlaygroundDriver {
   }
 
   /** Decodes the QR code from a screenshot of it. */
-  async scanQrCode(): Promise<string | undefined> {
+  async scanQrCode(): Promise<string> {
     const png = await this.page.getByRole('img', { name: 'QR code' }).screenshot();
     const { grey, width, height } = await this.page.evaluate(async (base64) => {
       const image = await createImageBitmap(
@@ -70,7 +70,7 @@ export class LessonDriver extends PlaygroundDriver {
       .split(',')
       .map(Number)
       .flatMap((level) => [level, level, level, 255]);
-    return jsQR(Uint8ClampedArray.from(rgba), width, height)?.data;
+    return decodeQR({ data: Uint8ClampedArray.from(rgba), width, height });
   }
 }
 
