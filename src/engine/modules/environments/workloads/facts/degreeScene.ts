@@ -11,7 +11,8 @@ import type { FactsState } from './state.ts';
 
 const WIDTH = 128;
 const HEIGHT = 100;
-const HEADING_HEIGHT = 6;
+/** With the gap, it holds a line of text on a phone, where a unit is about a pixel. */
+const HEADING_HEIGHT = 11;
 const BAND_GAP = 4;
 /** Where the bar of a band's informed share begins, after its heading. */
 const BAR_LEFT = 66;
