@@ -54,7 +54,8 @@ export const checkpointExamples: Example[] = defineExamples([
     cause: noteWaste,
     suggestion: 'raise Time between crashes to 200 s.',
     action: { set: { [BETWEEN_CRASHES]: 200 } },
-    nameRun: (setting) => `Every ${setting(INTERVAL)} s`,
+    nameRun: (setting) =>
+      typeof setting(INTERVAL) === 'number' ? `Every ${setting(INTERVAL)} s` : undefined,
     labels: { [BETWEEN_CRASHES]: 'Time between crashes', [EFFICIENCY]: 'Useful time' },
     sliderStops: {
       [INTERVAL]: [1, 2, 5, 10, 20, 50, 100],
