@@ -69,10 +69,12 @@ export const consensusExamples: Example[] = defineExamples([
           : 'The script takes another course, and no entry that a majority holds is lost.';
       },
     },
-    suggestion: 'crash agent 2.',
-    action: { crash: [2], from: 1.06, effect: 'one running server has the entry' },
+    suggestion: 'switch on No-op on election.',
+    action: { set: { 'protocol.noOp': true } },
     sliderRanges: { 'network.meanSeconds': [0.001, 0.02], 'network.loss': [0, 0.3] },
-    stillAt: 1.5,
+    stillAt: 1.35,
+    // The old leader is still down, so its log shows how far the newer entry got.
+    replayAt: 1.39,
     slidersReplayFrom: 0,
     keywords: 'commit rule, leader completeness, election restriction, overwritten log entry, no-op, safety',
     scenario: {
@@ -95,9 +97,10 @@ export const consensusExamples: Example[] = defineExamples([
           'This example follows a script for exactly five servers, so it has no size to vary. The example “Raft leader election” shows how Raft scales.',
       },
       controls: ['network.meanSeconds', 'network.loss', 'protocol.noOp'],
-      pace: 0.08,
-      // The old entry has just reached a majority, and the two scripts part here.
-      start: 0.88,
+      pace: 0.01,
+      // The leader has crashed, and the rival is about to stand for election.
+      start: 1.12,
+      fastForward: [0, 1.26],
       duration: 1.7,
     },
   },

@@ -62,7 +62,7 @@ it('once the tree is pruned, no agent gets a duplicate of an update, where flood
 });
 
 it('the Raft caption says whether the server with the conflicting entry can win', () => {
-  expect(look('raft-figure-8', 1).scene.caption).toMatch(/^Agent 4 can win .* term 3 beats term 2$/);
+  expect(look('raft-figure-8', 1).scene.caption).toMatch(/^Agent 4 can win.* term 3 beats term 2$/);
   expect(look('raft-figure-8', 1, 1).scene.caption).toMatch(/^Agent 4 cannot win.* term 3 loses to term 4$/);
 });
 
@@ -76,6 +76,12 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(logsAt(0.52).caption).toBe('The leaders of terms 2 and 3 each wrote an entry 2');
   expect(listServers(0.52, 'Reached a majority')).toEqual([]);
   expect(listServers(1, 'Reached a majority')).toEqual([0, 1, 2]);
+  expect(['Old', 'Rival', 'Newer'].map((part) => listServers(1, `${part} entry`))).toEqual([
+    [0, 1, 2],
+    [4],
+    [0],
+  ]);
+  expect(listServers(1.35, 'Newer entry')).toEqual([0]);
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
   expect(listServers(1.5, 'Reached a majority')).toEqual([0, 1, 2]);
 });

@@ -140,49 +140,6 @@ describe('a Paxos ballot’s round trip', () => {
   });
 });
 
-describe('Figure 8', () => {
-  const pictureAt = (time: number, run: number): PlotScene =>
-    look('raft-figure-8', time, run).ofKind('plot')[0];
-
-  it('erases the majority’s entry only if the newer one is cut off', () => {
-    const pictures = [0, 1].map((run) => pictureAt(1.6, run));
-    const listBoth = (pattern: RegExp) => pictures.map((one) => listAgents(one, pattern));
-    expect(pictures.map(readTexts)).toEqual([
-      ['1. The entry is on 3 of 5 servers', '2. Leader crashes; rival wins 4 of 5 votes', '3. Overwritten'],
-      ['1. The entry is on 3 of 5 servers', '2. Leader crashes; rival gets 2 of 5 votes', '3. Kept'],
-    ]);
-    expect(listBoth(/^Frame 1.*Newer entry, term 4/)).toEqual([[0], [0, 1, 2]]);
-    expect(listBoth(/cut off/).map(({ length }) => length)).toEqual([1, 0]);
-    expect(listBoth(/votes yes/)).toEqual([[1, 2, 3], [3]]);
-    expect(listBoth(/having a newer entry/)).toEqual([[], [1, 2]]);
-    expect(listBoth(/^Frame 3.*Old entry, term 2/)).toEqual([[], [0, 1, 2]]);
-    expect(listBoth(/^Frame 3.*Rival entry, term 3/)).toEqual([[0, 1, 2, 3, 4], [4]]);
-  });
-
-  it('adds each frame when it happens, and no outcome for the election that the rival repeats', () => {
-    expect([0.8, 1.1, 1.2, 1.6].map((time) => readTexts(pictureAt(time, 0)).length)).toEqual([1, 2, 2, 3]);
-  });
-
-  it('does not call the entry kept after one refusal, while the rival can still win', () => {
-    const [scene] = look('raft-figure-8', 1.6, 1, {}, crash(0.88, 2)).ofKind('plot');
-    expect(listAgents(scene, /having a newer entry/)).toEqual([1]);
-    expect(readTexts(scene)[2]).toBe('3. The entry is on 3 of 5');
-  });
-
-  it('does not call a wiped entry overwritten', () => {
-    const { world } = look('raft-figure-8', 1.6, 1, {}, crash(1.5, 1));
-    world.restart(1, true);
-    expect(readTexts(readScenes(world, 0)[1] as PlotScene)[2]).toBe('3. The entry is on 2 of 5');
-  });
-
-  it('keeps an entry that is in a snapshot', () => {
-    const protocol = { ...look('raft-figure-8', 0).world.scenario.protocol, id: 'raft', snapshotEntries: 1 };
-    const { ofKind } = look('raft-figure-8', 1.6, 1, { protocol });
-    expect(ofKind('matrix')[0].rows[1].cells[1]?.style?.label).toBe('In a snapshot');
-    expect(readTexts(ofKind('plot')[0])[2]).toBe('3. Kept');
-  });
-});
-
 describe('Raft’s ring', () => {
   it('writes terms in the attached logs once there are several', () => {
     const [{ strips }] = look('raft-figure-8', 1).ofKind('matrix');

@@ -295,7 +295,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
     (label): LegendItem => ({ label, mark: 'outline', symbol: 'square', colour: palette.ink }),
   );
   const rowAreas = rows.flatMap(({ row, box }) =>
-    agentArea(context, row.agent, { ...box, width: cellWidth * scene.columns.length }),
+    row.staysClear ? [] : agentArea(context, row.agent, { ...box, width: cellWidth * scene.columns.length }),
   );
   const height = (max(rows, ({ box }) => box.y + box.height) ?? cellsTop) - cellsTop;
   const columnAreas = (scene.columnAgents ?? []).flatMap((agent, column) =>

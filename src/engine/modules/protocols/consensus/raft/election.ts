@@ -1,10 +1,8 @@
 // Leader election (section 5.2): the rules for candidates and the RequestVote receiver. `persist` starts a disk write
-// and so comes before the change that it saves; `sendAfterSync` holds a message until the write is done. `recordVote`
-// and `recordWinner` serve only a picture.
+// and so comes before the change that it saves; `sendAfterSync` holds a message until the write is done.
 
 import { NO_AGENT } from '../../../../contract/host.ts';
 import { sendAfterSync } from '../../shared/replicatedLog/disk.ts';
-import { recordVote, recordWinner } from './conflictScenes.ts';
 import { RULES } from './explanation.ts';
 import { BALLOT, type Ballot, TIMEOUT, type Timeout, WIN } from './inside.ts';
 import { initLeaderState } from './leader.ts';
@@ -81,7 +79,6 @@ function startElection(raft: Raft, agent: number): void {
   server.leaderId = NO_AGENT;
   server.votesGranted = new Set();
   state.elections += 1;
-  recordVote(state, agent, agent, true);
   requestVotes(raft, agent, REQUEST_VOTE, server.currentTerm);
   // The candidate's own vote counts once it is on disk.
   sendAfterSync(raft, agent, agent, REQUEST_VOTE_REPLY, server.currentTerm, GRANTED);
@@ -117,7 +114,6 @@ export function handleRequestVote(
     term === server.currentTerm &&
     rules.mayVote(server, candidateId) &&
     rules.logIsUpToDate(server.log, request);
-  recordVote(raft.state, agent, candidateId, voteGranted);
   raft.host.log?.kept(agent, BALLOT, candidateId);
   raft.host.log?.decided(agent, BALLOT, {
     candidate: candidateId,
@@ -168,7 +164,6 @@ function becomeLeader(raft: Raft, agent: number): void {
   host.cancel(agent, ELECTION_TIMER);
   host.log?.decided(agent, WIN, [...server.votesGranted]);
   initLeaderState(raft, agent);
-  recordWinner(state, agent);
   host.note('elected', `Agent ${agent} is elected leader for term ${server.currentTerm}.`, agent, 'good');
   if (raft.values.noOp) {
     persist(raft, agent);

@@ -24,7 +24,6 @@ import { onDiskSynced } from '../../shared/replicatedLog/disk.ts';
 import { timeOutAction } from '../../shared/timeOutAction.ts';
 import { raftDemo } from '../demos.ts';
 import { handleForwardedRequests, resubmitPending, submitCommand } from './clients.ts';
-import { recordConflict } from './conflictScenes.ts';
 import {
   handlePreVote,
   handlePreVoteReply,
@@ -157,7 +156,6 @@ export function createRaft(overrides: Partial<Rules> = {}): Protocol<typeof para
 
     crash(state, host, values, agent) {
       const raft = context(state, host, values);
-      recordConflict(state, host, agent);
       discardVolatileState(raft, agent);
       resetObservation(raft, agent);
       trackCurrentLeader(raft);

@@ -5,7 +5,6 @@ import type { Hue } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, MatrixRow, MatrixScene, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { historyAt } from '../../shared/replicatedLog/history.ts';
-import { conflictScenes } from './conflictScenes.ts';
 import { entryAt, lastLogIndex, lastLogTerm, latestConfiguration, NO_OP_ENTRY, termAt } from './log.ts';
 import { standardRules } from './rules.ts';
 import { CANDIDATE, LEADER, type State } from './state.ts';
@@ -29,6 +28,18 @@ const COMPACTED: SceneStyle = { label: 'In a snapshot', colour: 'ink' };
 const ENTRY_KEY: SceneStyle = { label: 'End of log (pale: uncommitted)', colour: 'blue', glyph: '1' };
 const TERM_KEY: SceneStyle = { label: 'Log terms (pale: uncommitted)', colour: 'blue', glyph: '1' };
 
+const OLD_ENTRY: SceneStyle = { label: 'Old entry', colour: 'blue' };
+const RIVAL_ENTRY: SceneStyle = { label: 'Rival entry', colour: 'wrong', pale: true };
+const NEWER_ENTRY: SceneStyle = { label: 'Newer entry', colour: 'green' };
+const OTHER_ENTRY: SceneStyle = { label: '', colour: 'grey', pale: true };
+
+/** Two entries for one index, of which the older has reached a majority (Figure 8). */
+interface Contest {
+  index: number;
+  oldTerm: number;
+  rivalTerm: number;
+}
+
 /** A crash resets a server's commit index. Until it has caught up, the picture shows what is in fact committed. */
 function isKnownCommitted(
   { servers, history, commandsDelivered }: State,
@@ -45,14 +56,41 @@ function isKnownCommitted(
 const countCopies = ({ servers }: State, index: number, term: number): number =>
   servers.filter(({ log }) => termAt(log, index) === term).length;
 
-/** Whether a server has an entry of another term at this index. */
-const isContested = ({ servers }: State, index: number, term: number): boolean =>
-  servers.some(({ log }) => termAt(log, index) >= 1 && termAt(log, index) !== term);
+/** The contest among the first `length` entries that is open, or that the rival has won. */
+function findContest(state: State, length: number): Contest | undefined {
+  const { servers, lastOverwrite: lost } = state;
+  if (lost && 2 * lost.copies > servers.length && lost.newTerm > lost.oldTerm)
+    return { index: lost.index, oldTerm: lost.oldTerm, rivalTerm: lost.newTerm };
+  for (let index = 1; index <= length; index++) {
+    const terms = servers.map(({ log }) => termAt(log, index)).filter((term) => term >= 1);
+    const [oldTerm, rivalTerm] = [Math.min(...terms), Math.max(...terms)];
+    if (oldTerm < rivalTerm && 2 * countCopies(state, index, oldTerm) > servers.length)
+      return { index, oldTerm, rivalTerm };
+  }
+  return undefined;
+}
+
+function styleByPart(
+  { index: contested, oldTerm, rivalTerm }: Contest,
+  index: number,
+  term: number,
+): SceneStyle {
+  if (index === contested && term === oldTerm) return OLD_ENTRY;
+  if (term === rivalTerm) return RIVAL_ENTRY;
+  return term > rivalTerm ? NEWER_ENTRY : OTHER_ENTRY;
+}
 
 /**
  * One entry of one server's log. `termPrefix` is written before its term; if it is undefined, the term is left out.
+ * In a `contest`, its colour is its part in that.
  */
-function createCell(state: State, agent: number, index: number, termPrefix?: string): MatrixCell | null {
+function createCell(
+  state: State,
+  agent: number,
+  index: number,
+  termPrefix?: string,
+  contest?: Contest,
+): MatrixCell | null {
   const { servers, lastOverwrite } = state;
   const { log } = servers[agent];
   if (index > lastLogIndex(log)) return null;
@@ -73,20 +111,14 @@ function createCell(state: State, agent: number, index: number, termPrefix?: str
       text: `${lastOverwrite.oldTerm}→${term}`,
       mark: 2 * lastOverwrite.copies > servers.length ? ON_MAJORITY : undefined,
     };
+  if (contest) {
+    const part = styleByPart(contest, index, term);
+    return { style: part, text: `${termPrefix}${term}`, mark: part === OLD_ENTRY ? ON_MAJORITY : undefined };
+  }
   // Terms are left out only while there is one, whose no-op is the first entry.
   const commandText = isCommitted ? '✓' : undefined;
   const plainText = isNoOp ? 'start' : commandText;
-  // Stored by a majority, yet a rival's entry can still replace it (Figure 8).
-  const isAtStake =
-    !isCommitted &&
-    lastOverwrite?.index !== index &&
-    isContested(state, index, term) &&
-    2 * countCopies(state, index, term) > servers.length;
-  return {
-    style,
-    text: termPrefix === undefined ? plainText : `${termPrefix}${term}`,
-    mark: isAtStake ? ON_MAJORITY : undefined,
-  };
+  return { style, text: termPrefix === undefined ? plainText : `${termPrefix}${term}` };
 }
 
 /** Whether the agent is a candidate to which a majority must refuse its vote (section 5.4.1). */
@@ -128,7 +160,7 @@ function describeRival({ servers }: State): string | undefined {
     const conflictsWithMajority = otherTerms.filter((other) => other === otherTerms[0]).length >= majority;
     if (term === termToBeat || !conflictsWithMajority) continue;
     return term > termToBeat
-      ? `Agent ${agent} can win and erase entry ${index}: term ${term} beats term ${termToBeat}`
+      ? `Agent ${agent} can win: its term ${term} beats term ${termToBeat}`
       : `Agent ${agent} cannot win: its term ${term} loses to term ${termToBeat}`;
   }
   return undefined;
@@ -160,7 +192,7 @@ function describeLogs(state: State, { n, alive }: Host, firstIndex: number): str
   if (!isOverwriteShown) return describeOldEntry(state);
   const { index, oldTerm, newTerm, copies } = lastOverwrite;
   return 2 * copies > n && newTerm > oldTerm
-    ? `Entry ${index} was on ${copies} of ${n}, yet term ${newTerm} overwrote it`
+    ? `Term ${newTerm} overwrote an entry that ${copies} of ${n} held`
     : `A new leader overwrote entry ${index}, which was on ${copies} of ${n}`;
 }
 
@@ -174,6 +206,13 @@ function describeRole(
   if (!alive[agent]) return 'crashed';
   if (role === LEADER) return hasWideCells && !lastOverwrite ? `leads term ${currentTerm}` : 'leader';
   return role === CANDIDATE ? 'candidate' : undefined;
+}
+
+/** A column is named after its part in the `contest`, if it has one. */
+function nameWideColumn({ servers }: State, index: number, contest?: Contest): string {
+  if (index === contest?.index) return 'Old';
+  const isNewer = contest && servers.some(({ log }) => termAt(log, index) > contest.rivalTerm);
+  return isNewer ? 'Newer' : `Entry ${index}`;
 }
 
 /** Many rows shrink to stripes, so the leader's comes first and keeps its height. */
@@ -214,29 +253,31 @@ export function scenes(state: State, host: Host): Scene[] {
   // In a longer log, entries reach a majority too quickly for this caption to be read.
   const minorityCaption = hasWideCells ? describeMinority(state) : undefined;
   const termPrefix = hasWideCells ? 'term ' : '';
+  const contest = hasWideCells ? findContest(state, longest) : undefined;
   const rows = shown.map((_, agent) => ({
     label: `Agent ${agent}`,
     agent,
     note: describeRole(state, host, agent, hasWideCells),
-    cells: indices.map((index) => createCell(state, agent, index, hasSeveralTerms ? termPrefix : undefined)),
+    staysClear: contest && !host.alive[agent],
+    cells: indices.map((index) =>
+      createCell(state, agent, index, hasSeveralTerms ? termPrefix : undefined, contest),
+    ),
   }));
   // With one term and no snapshots, a caption can replace the legend.
   const isPlain = !hasSeveralTerms && shown.every(({ log }) => log.baseIndex === 0);
   const safetyCaption =
     host.n <= MAX_SHOWN_SERVERS ? (describeLogs(state, host, firstIndex) ?? minorityCaption) : undefined;
-  const beforeAndAfter = conflictScenes(state, host);
   return [
     {
       kind: 'matrix',
       label: 'Logs by term',
       caption: safetyCaption ?? (isPlain ? 'commands turn solid once committed' : undefined),
       hidesLegend: isPlain,
-      main: beforeAndAfter.length === 0,
+      main: true,
       rowTitle: hasWideCells ? undefined : 'Entry',
-      columns: indices.map((index) => (hasWideCells ? `Entry ${index}` : String(index))),
+      columns: indices.map((index) => (hasWideCells ? nameWideColumn(state, index, contest) : String(index))),
       rows: rows.length > MAX_NAMED_SERVERS ? setLeaderApart(rows, state.currentLeader) : rows,
       strips: host.n <= MAX_SERVERS_WITH_STRIPS ? createStrips(state, longest, hasWideCells) : undefined,
     },
-    ...beforeAndAfter,
   ];
 }

@@ -96,33 +96,6 @@ interface Overwrite {
   servers: number[];
 }
 
-/**
- * For the picture of the paper's Figure 8 (conflictScenes.ts): an entry of an earlier term that a majority
- * stores, while one server, the rival, has a conflicting entry and could still be elected and overwrite it.
- */
-export interface Conflict {
-  index: number;
-  term: number;
-  /** By server, the term of its entry at `index`, and that of its last entry. */
-  terms: number[];
-  lastTerms: number[];
-  /** Whether the leader's next entry is a no-op. */
-  isNoOp: boolean;
-  /** The end of the leader's log. */
-  lastIndex: number;
-  leader: number;
-  /** By server, whether the leader's messages cannot reach it. */
-  isCutOff: boolean[];
-  /** The server with the conflicting entry. */
-  rival: number;
-  /** By server, its answer in the rival's latest election, if it has given one. */
-  votes: (boolean | null)[];
-  /** Whether the rival has won that election. */
-  hasWon: boolean;
-  /** Whether a server with a newer entry has refused the rival in any election. */
-  wasRefused: boolean;
-}
-
 export interface State {
   servers: Server[];
   /** Every committed entry, at position index - 1. Snapshots refer to this instead of holding a copy. */
@@ -141,7 +114,6 @@ export interface State {
   /** Entries that a majority stored and that were then overwritten. */
   majorityOverwrites: number;
   lastOverwrite: Overwrite | null;
-  conflict: Conflict | null;
   /** The running leader with the highest term, or -1. */
   currentLeader: number;
   leaderlessSince: number;
@@ -223,7 +195,6 @@ export function createState(host: Host, values: Values): State {
     latencySum: 0,
     majorityOverwrites: 0,
     lastOverwrite: null,
-    conflict: null,
     currentLeader: -1,
     leaderlessSince: 0,
     leaderlessSeconds: 0,
