@@ -187,9 +187,9 @@ export const learningExamples: Example[] = defineExamples([
       if (setting('environment.split') !== 'labels' || alpha <= FEW_CLASSES_ALPHA) return undefined;
       return `${alpha < EVEN_ALPHA ? 'Uneven' : 'Nearly even'} data (α = ${alpha})`;
     },
-    stillAt: 5,
+    stillAt: 9,
     slidersReplayFrom: 9,
-    replayAt: 15,
+    replayAt: 19,
     keywords:
       'FedAvg, federated averaging, distributed learning, label skew, client drift, data heterogeneity, private phones devices without sharing data hospitals train',
     scenario: {
@@ -227,9 +227,8 @@ export const learningExamples: Example[] = defineExamples([
       colour: 'none',
       size: 'none',
       pace: 0.5,
-      // In the first rounds, neither model has a lasting lead.
-      start: 4,
-      fastForward: [4, 9],
+      // The model with even data is about to reach the target.
+      start: 8,
       duration: 30,
     },
   },

@@ -18,6 +18,7 @@ import {
 } from './resultPhrases.ts';
 
 const FALL_RATE = 'environment.fallRate';
+const DEFECTORS = 'learner.defectors';
 const BEST_PULLS = 'environment.optimal';
 
 const cliffLearning = { alpha: 0.4, epsilon: 0.1, gamma: 1, roundSeconds: 0.1 };
@@ -179,25 +180,26 @@ export const classicLearningExamples: Example[] = defineExamples([
     answer: {
       source: 'point',
       state(...runs) {
-        const chosen = 'learner.intended';
         const [short, long] = sortBySetting('environment.matchRounds', runs);
         const [few, many] = [short, long].map((run) =>
           count(numberOf(run, 'environment.matchRounds'), 'round'),
         );
-        const cause = relationOf(chosen, long, short) === 'ahead' ? 'It pays in longer matches' : undefined;
-        const facts = `agents learn to cooperate in ${long.text(chosen)} of moves over ${many}, ${short.text(chosen)} over ${few}`;
+        const cause =
+          relationOf(DEFECTORS, long, short) === 'behind' ? 'It pays in longer matches' : undefined;
+        const facts = `${long.text(DEFECTORS)} of agents end up as defectors if a match has ${many}, and ${short.text(DEFECTORS)} if it has ${few}`;
         return conclude(
           long,
-          chosen,
-          runs.every((run) => run.value(chosen) < 25) ? 'Rarely here' : cause,
+          DEFECTORS,
+          runs.every((run) => run.value(DEFECTORS) > 75) ? 'Rarely here' : cause,
           facts,
         );
       },
     },
     suggestion: 'shorten matches to 2 rounds.',
     action: { set: { 'environment.matchRounds': 2 } },
+    labels: { [DEFECTORS]: 'Agents always defecting' },
     menu: 'learner',
-    sliderRanges: { agents: [30, 1000], 'environment.matchRounds': [1, 50], 'learner.titForTat': [0, 10] },
+    sliderRanges: { agents: [30, 1000], 'environment.matchRounds': [1, 20], 'learner.titForTat': [0, 10] },
     nameRun(setting) {
       const rounds = Number(setting('environment.matchRounds'));
       return rounds === 1 ? 'One round' : `${rounds === 10 ? 'Ten' : rounds} rounds`;
@@ -218,21 +220,25 @@ export const classicLearningExamples: Example[] = defineExamples([
     },
     view: {
       main: 'environment',
-      charts: ['learner.cooperation', 'learner.defectors'],
+      charts: [DEFECTORS, 'learner.cooperation'],
       xAxis: 'learner.rounds',
       agentValue: 'value',
       controls: ['agents', 'environment.matchRounds', 'learner.titForTat', 'learner.mistakes'],
       scaling: {
+        measure: DEFECTORS,
         against: 'environment.matchRounds',
         from: 1,
-        to: 50,
+        // Agents copy once per match, and need about 50 matches to settle. Longer matches would need a longer run.
+        to: 20,
         steps: 6,
         spacing: 'log',
-        seconds: 50,
+        seconds: 100,
         seeds: 6,
       },
       window: 2,
       pace: 6,
+      // Until then, defectors hold their share by exploiting the agents that always cooperate.
+      start: 25,
       duration: 100,
     },
   },

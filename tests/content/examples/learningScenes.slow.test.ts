@@ -106,9 +106,21 @@ it('stacks the prisoners’ winnings, of which defecting has more only in a sing
   expect(measureStacks(once)).toEqual([expect.closeTo(3 / 30, 1), expect.closeTo(5 / 30, 1)]);
   expect(repeated.points.map(({ text }) => text).join('')).toBe('33333333335111111111');
   expect(once.points.filter(({ name }) => name === 'Defector')).toHaveLength(100);
-  const [partner, crowd] = ['points against Tit for tat', 'Agents copy higher earners'];
-  expect(listLabels(repeated)).toEqual(['Cooperate: 30', 'Defect: 14', partner, '← punished', crowd]);
-  expect(listLabels(once)).toEqual(['Cooperate: 3', 'Defect: 5', partner, '← never punished', crowd]);
+  const [partner, crowd] = ['against Tit for tat', 'Agents copy higher earners'];
+  expect(listLabels(repeated)).toEqual([
+    'Cooperate: 30 points',
+    'Defect: 14 points',
+    partner,
+    '← punished',
+    crowd,
+  ]);
+  expect(listLabels(once)).toEqual([
+    'Cooperate: 3 points',
+    'Defect: 5 points',
+    partner,
+    '← never punished',
+    crowd,
+  ]);
 });
 
 it('compares prisoners’ matches of different lengths over the rounds that both have', () => {
@@ -124,8 +136,8 @@ it('compares prisoners’ matches of different lengths over the rounds that both
     againstItself: play([0], [3]),
   });
   expect(listLabels(scene).slice(0, -1)).toEqual([
-    'Cooperate: 3',
-    'Defect: 5',
+    'Cooperate: 3 points',
+    'Defect: 5 points',
     'round 1 against Tit for tat',
   ]);
 });
@@ -353,9 +365,14 @@ describe('the classes of federated clients', () => {
     expect(few[0] - few[9]).toBeGreaterThan(2 * (all[0] - all[9]));
   });
 
+  it('flow only from the two clients of the last round', () => {
+    expect(even.points.filter(({ style }) => style.label === 'In the last round')).toHaveLength(2);
+    expect(even.lines).toHaveLength(2 * 10);
+  });
+
   it('flow from no client before the first round', () => {
     const { points, lines } = findPlot(watch('fedavg', 0)(0), 'Accuracy by class');
-    expect(points.filter(({ style }) => style.label === 'Not picked yet')).toHaveLength(12);
+    expect(points.filter(({ style }) => style.label === 'Left out')).toHaveLength(12);
     expect(lines).toEqual([]);
   });
 

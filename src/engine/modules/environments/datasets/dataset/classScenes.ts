@@ -36,7 +36,6 @@ const BOTTOM_Y = -0.08;
 const CLASS_NAME_Y = -0.1;
 const NOTE_Y = 1.14;
 const CLIENT_Y = 2;
-const SERVER = { y: 0.98, height: 0.4, nameY: 0.56, accuracyY: 0.24 };
 const CLIENT_HEIGHT = 0.28;
 /** The ribbons into a class are together this wide if it has an even share of the training, unless a bar is too narrow. */
 const EVEN_FLOW_WIDTH = 0.42;
@@ -44,8 +43,8 @@ const EVEN_FLOW_WIDTH = 0.42;
 const MAX_RIBBONS = 240;
 
 const HELD: SceneStyle = { label: 'Holds the class', colour: 'grey' };
-const PICKED: SceneStyle = { label: 'Has trained', colour: 'blue' };
-const UNPICKED: SceneStyle = { label: 'Not picked yet', colour: 'grey' };
+const PICKED: SceneStyle = { label: 'In the last round', colour: 'blue' };
+const UNPICKED: SceneStyle = { label: 'Left out', colour: 'grey' };
 const RIGHT: SceneStyle = { label: '', colour: 'blue' };
 const WRONG: SceneStyle = { label: '', colour: 'paleGrey' };
 const NEGLECTED: SceneStyle = { label: '', colour: 'wrong', isMissing: true };
@@ -58,6 +57,8 @@ interface Client {
   agent: number;
   /** The rounds that used its update. */
   rounds: number;
+  /** Whether the latest round did. */
+  isLatest: boolean;
   /** Its samples in each class. */
   counts: Float64Array;
 }
@@ -77,12 +78,20 @@ interface ClassColumn {
 const sumOf = (values: Iterable<number>): number => [...values].reduce((sum, value) => sum + value, 0);
 
 /** Empty if the learner does not count each client's rounds. Of too many clients, it lists those that have trained, or none. */
-function listClients({ firstTrainer, roundsTrained }: TrainedModels, countSamples: CountSamples): Client[] {
+function listClients(
+  { firstTrainer, roundsTrained, latestTrainers = [] }: TrainedModels,
+  countSamples: CountSamples,
+): Client[] {
   if (!roundsTrained) return [];
   const all = [...roundsTrained.keys()].slice(firstTrainer);
   const agents = all.length > MAX_CLIENTS_COUNTED ? all.filter((agent) => roundsTrained[agent] > 0) : all;
   if (agents.length > MAX_CLIENTS_COUNTED) return [];
-  return agents.map((agent) => ({ agent, rounds: roundsTrained[agent], counts: countSamples(agent) }));
+  return agents.map((agent) => ({
+    agent,
+    rounds: roundsTrained[agent],
+    isLatest: latestTrainers.includes(agent),
+    counts: countSamples(agent),
+  }));
 }
 
 /** Each class's share of the samples trained on so far. Empty if no client has trained. */
@@ -137,18 +146,20 @@ function placeClients(
     .map((client, place) => ({ ...client, x: (columns.length * (place + 0.5)) / clients.length }));
 }
 
-/** A ribbon from each client to each class, which widens to the samples of it that the client has trained on. */
+/** A ribbon from each client to each class, as wide as the client's samples of it. */
 function drawRibbons(
   clients: readonly (Client & { x: number })[],
   columns: readonly ClassColumn[],
 ): PlotLine[] {
-  const total = sumOf(clients.map(({ rounds, counts }) => rounds * sumOf(counts)));
-  const largestShare = Math.max(...columns.map(({ trainedShare }) => trainedShare));
-  const fullWidth = Math.min(EVEN_FLOW_WIDTH * columns.length, BAR_WIDTH / largestShare);
-  const ribbons = columns.flatMap(({ x, classIndex, trainedShare, isRare }) => {
-    let right = x - (fullWidth * trainedShare) / 2;
+  const total = sumOf(clients.map(({ counts }) => sumOf(counts)));
+  const shares = columns.map(
+    ({ classIndex }) => sumOf(clients.map(({ counts }) => counts[classIndex])) / total,
+  );
+  const fullWidth = Math.min(EVEN_FLOW_WIDTH * columns.length, BAR_WIDTH / Math.max(...shares));
+  const ribbons = columns.flatMap(({ x, classIndex, isRare }) => {
+    let right = x - (fullWidth * shares[classIndex]) / 2;
     return clients.map((client) => {
-      const width = (fullWidth * client.rounds * client.counts[classIndex]) / total;
+      const width = (fullWidth * client.counts[classIndex]) / total;
       right += width;
       return { from: client.x, right, width, isRare };
     });
@@ -181,21 +192,17 @@ function noteRareClasses(columns: readonly ClassColumn[]): Landmark[] {
   return [{ at: [x, NOTE_Y], text: 'Rarely trained', colour: NEGLECTED.colour, isLarge: true }];
 }
 
-/** Who has trained each class, above the model's accuracy in it. */
-function accuracyScene(
-  columns: readonly ClassColumn[],
-  clients: readonly Client[],
-  hasServer: boolean,
-): PlotScene {
+/** Who trained each class in the latest round, above the model's accuracy in it. */
+function accuracyScene(columns: readonly ClassColumn[], clients: readonly Client[]): PlotScene {
   const placed = placeClients(clients, columns);
   const discs = placed.map(
-    ({ agent, rounds, x }): PlotPoint => ({
+    ({ agent, rounds, isLatest, x }): PlotPoint => ({
       name: `Agent ${agent}`,
       note: `rounds trained: ${rounds}`,
       at: [x, CLIENT_Y],
       size: 'node',
       room: [(BAR_WIDTH * columns.length) / clients.length, CLIENT_HEIGHT],
-      style: rounds > 0 ? PICKED : UNPICKED,
+      style: isLatest ? PICKED : UNPICKED,
       agent,
     }),
   );
@@ -203,20 +210,10 @@ function accuracyScene(
   // The columns start at x = 0. The rows are named to the left of that, near the middle of their margin.
   const namesWidth = (columns.length * NAMES_SHARE) / (1 - NAMES_SHARE);
   const namesX = -0.55 * namesWidth;
-  if (hasServer)
-    discs.push({
-      name: 'Server',
-      at: [namesX, SERVER.y],
-      size: 'node',
-      room: [0.8 * namesWidth, SERVER.height],
-      style: { label: '', colour: 'ink' },
-      agent: 0,
-    });
   const rowNames: Landmark[] = [
-    { at: [namesX, hasServer ? SERVER.accuracyY : 0.5], text: 'Accuracy', colour: 'ink' },
+    { at: [namesX, 0.5], text: 'Accuracy', colour: 'ink' },
     { at: [namesX, CLASS_NAME_Y], text: 'Class' },
   ];
-  if (hasServer) rowNames.push({ at: [namesX, SERVER.nameY], text: 'Server', colour: 'ink' });
   if (hasClients)
     rowNames.push(
       { at: [namesX, CLIENT_Y], text: 'Clients', colour: 'ink' },
@@ -241,7 +238,10 @@ function accuracyScene(
     })),
     x: { range: [-namesWidth, columns.length] },
     y: { range: [BOTTOM_Y, hasClients ? CLIENT_Y + CLIENT_HEIGHT / 2 : 1] },
-    lines: drawRibbons(placed, columns),
+    lines: drawRibbons(
+      placed.filter(({ isLatest }) => isLatest),
+      columns,
+    ),
     points: [...discs, ...columns.flatMap(accuracyTiles)],
     landmarks: [...rowNames, ...classNames, ...noteRareClasses(columns)],
   };
@@ -282,8 +282,5 @@ export function classScenes(
   const recall = measureRecall(data, seconds, values, models.global);
   const clients = listClients(models, countSamples);
   const columns = listColumns(data, recall, measureTraining(data, clients));
-  return [
-    accuracyScene(columns, clients, clients.length > 0 && models.firstTrainer > 0),
-    holdingsScene(data, models, countSamples),
-  ];
+  return [accuracyScene(columns, clients), holdingsScene(data, models, countSamples)];
 }

@@ -47,12 +47,20 @@ export function recordRound(
   for (const { from: agent, update } of updates)
     traceMove(trace, host, { kind: 'merge', agent, from: [rounds + MID_ROUND, update.model[0]], to });
   traceMove(trace, host, { kind: 'global', agent: SERVER, from: [rounds, modelBefore[0]], to });
-  for (const { from: agent } of updates) state.roundsTrained[agent] += 1;
+  state.latestTrainers = updates.map(({ from }) => from);
+  for (const agent of state.latestTrainers) state.roundsTrained[agent] += 1;
   if (hasAttackers(host)) recordPoisoning(state, host, attack, updates, modelBefore);
 }
 
 export function listScenes(state: ClientServerState, host: Host, values: ClientValues): Scene[] {
-  const models = modelScenes(state, host, SERVER, firstClient(host, values), state.roundsTrained);
+  const models = modelScenes(
+    state,
+    host,
+    SERVER,
+    firstClient(host, values),
+    state.roundsTrained,
+    state.latestTrainers,
+  );
   const scenes = withTrace(models, state, host, nameTrace(values));
   return host.training && hasAttackers(host)
     ? [...scenes, poisoningScene(state, host, values.attack)]

@@ -70,6 +70,8 @@ export interface ClientServerState extends ModelState {
   activeRequests: (TrainingRequest | null)[];
   /** For scenes, in a recorded run: the number of rounds that have used each client's update. */
   roundsTrained: Int32Array;
+  /** Likewise, the clients whose updates the latest round used. */
+  latestTrainers: number[];
   /** The latest rounds, for the picture of a recorded run with attackers. */
   poisonedRounds: PoisonedRound[];
 }
@@ -85,6 +87,7 @@ export const createClientServerState = (host: Host, models: ModelState): ClientS
   updateSpread: Number.NaN,
   activeRequests: new Array<TrainingRequest | null>(host.n).fill(null),
   roundsTrained: new Int32Array(host.n),
+  latestTrainers: [],
   poisonedRounds: [],
 });
 

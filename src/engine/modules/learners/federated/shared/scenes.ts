@@ -5,8 +5,7 @@ import { type TraceNames, traceScene } from './trace.ts';
 
 /**
  * Asks the environment to draw the models on its data. `server` is the agent that holds the global model, if
- * there is one. The agents from `firstTrainer` on train, and `roundsTrained` counts the rounds that used each one's
- * update.
+ * there is one. `TrainedModels` explains the other parameters.
  */
 export const modelScenes = (
   state: ModelState,
@@ -14,12 +13,14 @@ export const modelScenes = (
   server = NO_AGENT,
   firstTrainer = 0,
   roundsTrained?: Int32Array,
+  latestTrainers?: readonly number[],
 ): Scene[] =>
   host.training?.scenes({
     global: globalModel(state, host, server),
     globalLabel: server === NO_AGENT ? 'Mean of the models' : 'Global model',
     firstTrainer,
     roundsTrained,
+    latestTrainers,
     local: (agent) => (agent === server ? null : agentModel(state, agent)),
   }) ?? [];
 

@@ -77,7 +77,7 @@ function drawStack({ name, colour, y, payoffs }: Stack, measure: (payoffs: numbe
 
 const labelStack = ({ name, colour, y, payoffs }: Stack): Landmark => ({
   at: [0, y + STACK.labelOffset],
-  text: `${name}: ${formatRounded(sum(payoffs), 1)}`,
+  text: `${name}: ${formatRounded(sum(payoffs), 1)} ${sum(payoffs) === 1 ? 'point' : 'points'}`,
   colour,
   isLarge: true,
   anchor: 'start',
@@ -115,10 +115,10 @@ function drawMatches({ featured, againstDefector, againstItself }: Samples): Mar
   const longest = Math.max(leastScale, ...stacks.map(({ payoffs }) => excess(payoffs))) || 1;
   const measure = (payoffs: number[]): number => excess(payoffs) / longest;
   const part = rounds === 1 ? 'round 1' : `${rounds} rounds`;
-  const text = `${matches.some((match) => match.rounds > rounds) ? part : 'points'} against ${partner}`;
+  const text = `${matches.some((match) => match.rounds > rounds) ? `${part} ` : ''}against ${partner}`;
   const landmarks: Landmark[] = [
     ...stacks.map(labelStack),
-    { at: [1, COOPERATOR_Y + STACK.labelOffset], text, anchor: 'end' },
+    { at: [1, COOPERATOR_Y + STACK.labelOffset], text, colour: 'ink', anchor: 'end' },
   ];
   const { payoffs } = stacks[stacks.length - 1];
   if (againstDefector && isPunished(payoffs, againstDefector[1].moves)) {
