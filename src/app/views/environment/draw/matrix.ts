@@ -43,6 +43,8 @@ const NAMED_COLUMN_WIDTH = 48;
 /** The shares of the width that row labels and notes may take. */
 const MAX_LABEL_SHARE = 0.36;
 const MAX_NOTE_SHARE = 0.25;
+/** With less room, a note would be cut to a few letters, so none is drawn. */
+const MIN_NOTE_ROOM = 50;
 const MIN_CELL_WIDTH = { dense: 6, plain: 36 };
 /** The height per row that a large matrix asks for: enough for a label, or only for a stripe of colour. */
 const LABELLED_ROW_HEIGHT = 16;
@@ -97,7 +99,9 @@ function layOut(context: PanelContext, scene: MatrixScene, rect: Rect): MatrixLa
   );
   // Compared runs leave the same room for notes, so that their cells are equally wide.
   const notes = counterparts(context, scene).flatMap(({ rows }) => rows.map(({ note }) => note));
-  const noteWidth = Math.min(MAX_NOTE_SHARE * rect.width, widest(notes));
+  const noteRoom = MAX_NOTE_SHARE * rect.width;
+  const noteWidth =
+    widest(notes) > noteRoom && noteRoom < MIN_NOTE_ROOM ? 0 : Math.min(noteRoom, widest(notes));
   const room = rect.width - labelWidth - noteWidth;
   const cellWidth = Math.min(MAX_CELL_WIDTH, room / Math.max(1, columns.length));
   const left = rect.x + (room - cellWidth * columns.length) / 2 + labelWidth;
@@ -191,7 +195,8 @@ function drawLabels(
       ...style,
       anchor: 'end',
     });
-    if (row.note) writeWithin(surface, noteWidth - NOTE_GAP, row.note, left + width + NOTE_GAP, y, style);
+    if (row.note && noteWidth > 0)
+      writeWithin(surface, noteWidth - NOTE_GAP, row.note, left + width + NOTE_GAP, y, style);
   }
 }
 
