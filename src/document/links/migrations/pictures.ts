@@ -6,6 +6,7 @@ const RENAMED_PICTURES = new Map([
   ['Share of agents', 'Agents by strategy'],
   ['Latest match of each kind', 'Sample matches'],
   ['Game tree', 'Choice of game'],
+  ['Two versions of entry 2', 'Logs by term'],
 ]);
 
 function renamePanel<Owner extends { panel?: string }>(owner: Owner): Owner {
