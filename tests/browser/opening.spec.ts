@@ -169,6 +169,7 @@ test.describe('on a lost connection', () => {
       server.intercept = (request) =>
         /enginePart-learners-/.test(String(request.url)) && dropConnection(request);
       await playground.openExample('scale-free-gossip');
+      await playground.click('Live');
       await playground.type('Agents', '50');
       await playground.click('All parameters');
       await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Topology');

@@ -72,6 +72,8 @@ const standstills = [
   { example: 'hidden-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
   { example: 'changing-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
   { example: 'changing-picture', family: 'learner', id: 'scaffold', report: /Raise the round duration/ },
+  // Raft keeps the timeouts, which are shorter than a round trip.
+  { example: 'paxos-duel', family: 'protocol', id: 'raft', report: /"protocol.leaderless":30,/ },
   // Six liars deceive all four honest agents.
   { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":4/ },
 ] as const;
