@@ -103,7 +103,7 @@ test.describe('on a first visit', () => {
         'aria-label',
         /from \S*\d/,
       );
-      await expect(page.locator('.playground-result[data-stale=false]')).toHaveText(/\w\.$/);
+      await expect(page.locator('.playground-result[data-stale=false]')).toHaveText(/[\w%]\.$/);
       await expect(page.locator('.playground-tile:empty')).toHaveCount(0);
       await expect.poll(measure).toEqual(before);
       await playground.type('Agents', '9');
