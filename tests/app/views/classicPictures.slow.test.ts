@@ -172,6 +172,15 @@ it('brackets the calls that fill a limit, behind which no copy is called slow', 
   expect(runs[0][0].nodes[1].meanSeconds).toBeUndefined();
 });
 
+it.each([101, 107, 119])('charts a whole run behind a limit at %i s', (time) => {
+  const [queue, reject] = [0, 1].map((run) => {
+    const [, { schedules }] = look('rate-limit', time, run).scenes as [WorkflowScene, ScheduleScene];
+    return Math.max(...schedules[0].bars.map(({ to }) => to));
+  });
+  expect(queue).toBe(8.5);
+  expect(reject).toBeGreaterThan(1.5 * queue);
+});
+
 it('hubs are informed ahead of the others, and a graph without hubs has no such bars', () => {
   const { scene } = look('scale-free-gossip', 15);
   const [hubs, others] = scene.kind === 'bars' ? scene.bars : [];

@@ -15,7 +15,7 @@ type Bar = Schedule['bars'][number];
 
 const MAX_NAMED_COPIES = 8;
 
-/** The run in progress, or between runs the latest, with what has held it up. */
+/** The state's run, with what has held it up. */
 export function ganttScene(state: WorkflowState, { now, n: width }: Host, slots: number): ScheduleScene {
   const moment = momentOf(state, now);
   const { run } = moment;

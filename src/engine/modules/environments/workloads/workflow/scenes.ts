@@ -51,7 +51,9 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
     provider,
     source: values.pattern === 'custom' ? values.graph : JSON.stringify(plan.workflow),
   };
-  return [graph, ganttScene(state, host, values.concurrency)];
+  // What a provider costs shows only in a whole run, so the chart keeps the last one while the graph plays the next.
+  const charted = provider && state.ended ? { ...state, ...state.ended, isRunning: false } : state;
+  return [graph, ganttScene(charted, host, values.concurrency)];
 }
 
 /** Each node but the start, with the state of its copies the last time that the run visited it. */
