@@ -100,7 +100,7 @@ export const learningExamples: Example[] = defineExamples([
     title: 'IQL, VDN and QMIX',
     question: 'Which learner finds the best joint move?',
     description:
-      'Pairs of agents choose between a safe game and a risky one that pays more only if both act together.',
+      'Each pair picks a game. The safe one pays 7. The risky one pays 8 if both commit, but 1 if only one does.',
     summary:
       'From random play, QMIX learns the coordinated 8; VDN and independent Q-learning settle for a safe 7.',
     answer: {
@@ -131,11 +131,7 @@ export const learningExamples: Example[] = defineExamples([
       environment: { id: 'two-step-game' },
       learner: { id: 'qmix', ...teamLearning },
     },
-    runNotes: {
-      'Joint value (QMIX)': 'Values the two moves together',
-      'Summed values (VDN)': 'A sum cannot express “only together”',
-      'Separate values (IQL)': 'Averages over the partner’s moves',
-    },
+    labels: { 'environment.optimalPairs': 'Pairs that earn most' },
     label: 'Joint value (QMIX)',
     pinned: {
       'Summed values (VDN)': { own: ['learner'], learner: { id: 'vdn', ...teamLearning } },

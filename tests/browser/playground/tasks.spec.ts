@@ -194,9 +194,9 @@ test('5. a pinned Q-learning curve stays while learning rate and exploration cha
 test('6. IQL, VDN and QMIX share one chart', { tag: '@all' }, async ({ playground }) => {
   await playground.openExample('value-factorization');
   await playground.seek(1);
-  const qmix = await playground.lastValue('Pairs on the best move', 'Joint value');
-  expect(qmix).toBeGreaterThan(await playground.lastValue('Pairs on the best move', 'Summed values'));
-  expect(qmix).toBeGreaterThan(await playground.lastValue('Pairs on the best move', 'Separate values'));
+  const qmix = await playground.lastValue('Pairs that earn most', 'Joint value');
+  expect(qmix).toBeGreaterThan(await playground.lastValue('Pairs that earn most', 'Summed values'));
+  expect(qmix).toBeGreaterThan(await playground.lastValue('Pairs that earn most', 'Separate values'));
 });
 
 test('7. FedAvg learns over many rounds and pays for non-IID data', { tag: '@all' }, async ({

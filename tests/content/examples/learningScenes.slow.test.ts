@@ -146,7 +146,7 @@ it('tips the balance to the team move, with most pairs under it, only where it s
   const balances = [0, 1, 2].map((run) => {
     const scene = findPlot(watch('value-factorization', run)(350), 'Choice of game');
     const { points } = scene;
-    expect([points[0].text, ...listLabels(scene)]).toEqual(['Safe 7', 'Team move: really 8']);
+    expect([points[0].text, ...listLabels(scene)]).toEqual(['Safe: 7', 'Together: pays 8']);
     const [left, right] = points.filter(({ name }) => name === 'Pan');
     const blocks = points.filter(({ name }) => name.includes('expects'));
     const onRight = points.filter(({ agent, at }) => agent !== undefined && at[0] > 0.5);

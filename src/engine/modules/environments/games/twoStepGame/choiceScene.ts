@@ -10,7 +10,7 @@ import type { PlotPoint, PlotPosition, PlotScene, SceneStyle } from '../../../..
 const BEAM = { x: 0.5, y: 0.28, foot: 0, arm: 0.28, tilt: 0.075, stem: 0.08, panWidth: 0.44 };
 /** The beam reaches its stop when the loads differ by this share of the highest load. */
 const FULL_LEAN = 0.06;
-const LOAD = { width: 0.37, loneWidth: 0.27, outlineWidth: 0.41, height: 0.49 };
+const LOAD = { width: 0.37, loneWidth: 0.33, outlineWidth: 0.41, height: 0.49 };
 /** The share of a sum's height that each half fills, which leaves a seam. */
 const HALF = 0.48;
 const LABEL_OFFSET = 0.06;
@@ -46,7 +46,10 @@ function drawLoad(
   const [value, height] = [format(weigh(game)), heightOf(weigh(game))];
   if (isCertain(game))
     return [
-      { ...drawBlock(`${game.label} pays ${value}`, SAFE, pan, [LOAD.width, height]), text: `Safe ${value}` },
+      {
+        ...drawBlock(`${game.label} pays ${value}`, SAFE, pan, [LOAD.width, height]),
+        text: `Safe: ${value}`,
+      },
     ];
   const best = bestOf(game);
   const outline = drawBlock(`${game.label} pays up to ${format(best)}`, TRUTH, pan, [
@@ -60,13 +63,9 @@ function drawLoad(
       [pan[0], pan[1] + from * height],
       [width, share * height],
     );
-  const text = `learns ${value}`;
+  const text = `expects ${value}`;
   if (form !== 'sum') return [outline, { ...drawPart(0, 1, form ? LOAD.loneWidth : LOAD.width), text }];
-  return [
-    outline,
-    { ...drawPart(1 - HALF, HALF, LOAD.width), text },
-    { ...drawPart(0, HALF, LOAD.width), text: 'as a sum' },
-  ];
+  return [outline, { ...drawPart(1 - HALF, HALF, LOAD.width), text }, drawPart(0, HALF, LOAD.width)];
 }
 
 /** Two touching discs for each pair that chooses the game, in rows around `x`. They are blue if they earn `best`. */
@@ -104,7 +103,7 @@ export function choiceScene(games: readonly Game[], form: JointValues['form']): 
   const { lines, points, pans } = drawEmptyBalance(BEAM, (weights[0] - weights[1]) / (FULL_LEAN * span));
   const allPairs = games.flatMap(({ pairs }) => pairs.flat()).length;
   // Two risky games have no room for a name each.
-  const prefix = games.some(isCertain) ? 'Team move: ' : '';
+  const prefix = games.some(isCertain) ? 'Together: ' : '';
   return {
     kind: 'plot',
     label: 'Choice of game',
@@ -131,7 +130,7 @@ export function choiceScene(games: readonly Game[], form: JointValues['form']): 
         : {
             at: [side, pans[side][1] + heightOf(Math.max(bestOf(game), weights[side])) + LABEL_OFFSET],
             anchor: side === 0 ? 'start' : 'end',
-            text: `${prefix}really ${format(bestOf(game))}`,
+            text: `${prefix}pays ${format(bestOf(game))}`,
             colour: TRUTH.colour,
             isLarge: true,
           },
