@@ -216,7 +216,7 @@ export const failureExamples: Example[] = defineExamples([
       charts: [SOLVED, 'environment.tokens'],
       scaling: { from: 1, to: 12, steps: 5, seeds: 8 },
       controls: ['agents', 'faults.0.betweenSeconds', 'faults.0.lastsSeconds'],
-      start: 200,
+      start: 250, // just after one of the rare moments at which the whole team is down
       pace: 10,
       duration: 800,
       window: 0,

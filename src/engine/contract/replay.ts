@@ -109,6 +109,8 @@ export interface TaskReplay extends TeamStructure {
   /** On a benchmark: the agents that have the strong model, and the price of a call in cents. */
   models?: { strong: readonly number[]; cheapPrice: number; strongPrice: number };
   dishonest: readonly number[];
+  /** One agent of a team worked alone, as when all others were down. The task then has no links or rule. */
+  isLeftToOne?: boolean;
   /** An agent that was down from the start has a crash at `startedAt`. */
   crashes: readonly { agent: number; at: number }[];
   steps: readonly ReplayStep[];

@@ -1,5 +1,6 @@
 import { range, sum } from 'd3';
 import { expect, it } from 'vitest';
+import { canFlow, keepWholeTeams } from '../../../../src/app/views/stage/draw/flow/index.ts';
 import { paintStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { examples } from '../../../../src/content/examples/index.ts';
 import { planningTask, teamTasks } from '../../../../src/content/measuredTeams/tasks.ts';
@@ -116,4 +117,20 @@ it('passes no task through a crashed agent, and flows on without it', () => {
 
 it.each(['finding-and-choosing', 'cheap-or-strong'])('%s keeps its replay, and has the ends', (id) => {
   expect(look(open(id, {}, 60))).toMatchObject({ isFlowing: false, text: expect.stringContaining('Solved') });
+});
+
+it('flows on through the tasks that a lone survivor of crashes did', () => {
+  const runs = open('storm', {}, 200);
+  let teams: Parameters<typeof canFlow>[0] = [];
+  let loneTasks = 0;
+  for (const time of range(200, 500, 3)) {
+    for (const { seek } of runs) seek(time);
+    const latest = runs.map(({ session }) => session.replays.find(time, Infinity));
+    if (!teams[0] && !canFlow(latest)) continue;
+    if (!canFlow(latest)) loneTasks++;
+    else expect(look(runs).drawAt(0.5).paths.join()).not.toContain('NaN');
+    teams = keepWholeTeams(teams, latest);
+    expect(canFlow(teams)).toBe(true);
+  }
+  expect(loneTasks).toBeGreaterThan(0);
 });

@@ -45,6 +45,15 @@ function suitsFlow(team: TaskReplay): boolean {
 export const canFlow = (teams: readonly (TaskReplay | null)[]): boolean =>
   teams.length <= MAX_ROWS && teams.some(Boolean) && teams.every((team) => !team || suitsFlow(team));
 
+/** By row: a task that shows the whole team. Otherwise a single task that was left to one agent would end the flow. */
+export const keepWholeTeams = (
+  earlier: readonly (TaskReplay | null)[],
+  latest: readonly (TaskReplay | null)[],
+): (TaskReplay | null)[] =>
+  latest.map((task, row) =>
+    task?.isLeftToOne && earlier[row]?.agents === task.agents ? earlier[row] : task,
+  );
+
 export function layOutFlow(teams: readonly TaskReplay[], size: Size): PlannedRow[] {
   const isAlone = ({ agents }: TaskReplay): boolean => agents === 1;
   const weights = teams.map((team) => (isChain(team) && teams.some(isAlone) ? CHAIN_WEIGHT : 1));
@@ -102,7 +111,7 @@ export function planPane(
 /** A task of another team does not fit the graph, and one that a crashed agent worked on would pass through it. */
 const fitsTeam = (task: TaskReplay, team: TaskReplay, alive?: Uint8Array): boolean =>
   task.agents === team.agents &&
-  task.links === team.links &&
+  (task.links === team.links || task.isLeftToOne === true) &&
   [...task.attempts, ...task.reviews].every(({ agent }) => alive?.[agent] !== 0);
 
 /** The flowing task that reaches an agent in the present beat, if one does. */

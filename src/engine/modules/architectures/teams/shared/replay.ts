@@ -78,6 +78,7 @@ export function createReplay<V extends TeamValues>(
   const structure = run.isSolo ? undefined : design.structure?.(designValues);
   const replay: TaskReplay = {
     ...structure,
+    ...(run.isSolo && design.structure && host.n > 1 && { isLeftToOne: true }),
     ...outcome,
     serial: run.task.serial,
     isRelay: run.task.isRelay,
