@@ -4,7 +4,7 @@
  */
 import type { PinnedRun, PlaygroundDocument } from '../../../content/schema/document.ts';
 import { designOf, runsOf } from '../../designs.ts';
-import { findLabelledExample, listOwned } from '../../givenLabels.ts';
+import { findLabelledExample, listContrasted } from '../../givenLabels.ts';
 import { nameSettingAt } from '../../ownSettings.ts';
 import { type Catalog, modulesOf, parametersOf } from '../../parameters.ts';
 import { formatParamValue } from '../../quantity.ts';
@@ -51,7 +51,7 @@ export function withQuotedSettings(
   if (isLoneExample || !runs.some(isStored)) return document;
   const catalog = describeModules();
   function withQuoted<Run extends PinnedRun>(run: Run): Run {
-    const owned = listOwned(run.linked || run === runs[0] ? runs : [run]);
+    const owned = (run.linked || run === runs[0] ? runs : [run]).flatMap((one) => listContrasted(one, run));
     const quoted = isStored(run) ? listQuoted(catalog, run).filter((path) => !owned.includes(path)) : [];
     return quoted.length > 0 ? { ...run, quoted } : run;
   }
