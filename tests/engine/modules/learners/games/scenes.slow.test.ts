@@ -142,7 +142,7 @@ it('names and ranks the two games by edited payoffs, even negative ones', () => 
   const world = train(game, { id: 'vdn', alpha: 0.3, epsilon: 1 }, 2, 500);
   const { points } = readScenes(world, 0).find(({ label }) => label === 'Choice of game') as PlotScene;
   expect(points[0].name).toMatch(/pays up to −4$/);
-  expect(points.map(({ text }) => text)).toContain('Safe −2');
+  expect(points.map(({ text }) => text)).toContain('Safe: −2');
   const [left, right] = points.filter(({ name }) => name === 'Pan');
   expect(right.at[1]).toBeLessThan(left.at[1]);
   expect(points.filter(({ style, at }) => style.colour === 'blue' && at[0] > 0.5)).toHaveLength(2);
