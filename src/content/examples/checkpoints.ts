@@ -28,9 +28,9 @@ function wordInterval({ current: worker, general, hasOtherSettings }: CardFindin
 }
 
 /** Names both ways in which a run wastes its working time, or the larger if it wastes much. */
-function noteWaste({ value }: LiveRun): CauseNote | undefined {
+function noteWaste({ value }: LiveRun): CauseNote {
   const [saving, lost] = [value(SAVING), value(LOST)].map(Math.round);
-  if (Number.isNaN(saving)) return undefined;
+  if (Number.isNaN(saving)) return { text: 'No work is done yet' };
   if (Math.max(saving, lost) < MUCH_WASTE)
     return { text: `Saving takes ${saving}%, and crashes undo ${lost}%` };
   const text =
