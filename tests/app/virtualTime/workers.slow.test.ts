@@ -16,7 +16,7 @@ it.each([
   ['session', 'two-phase-commit'],
   ['studies', 'two-phase-commit'],
   ['scenarios', 'two-phase-commit'],
-  ['series', 'plumtree'],
+  ['series', 'raft-figure-8'],
 ])('recovers when the %s worker of %s fails at work', async (role, example) => {
   const visit = startVisit({ ...quickMachine, workerStartupMs: 300, clockReadingMs: 0.3 }, new Random(1));
   const { page, browser } = visit;
