@@ -1,10 +1,19 @@
 /** The one-step update of Q-learning, SARSA and Expected SARSA, which differ in the value of the next state. */
 import type { Resumable } from '../../../contract/resumable.ts';
 import type { Context, Transition } from '../shared/algorithm.ts';
-import { createQTable, qRow, type QTableValues, updateQ } from '../shared/qTable.ts';
+import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
+import { createQTable, qRow, qTableParams, type QTableValues, tables, updateQ } from '../shared/qTable.ts';
 import { addSample, createMean, type RunningMean } from '../shared/runningMean.ts';
 import { agentDiscount } from '../shared/traits.ts';
 import { createBackupLog, observeBackup, type ObservedTable } from './backupScenes.ts';
+
+export const backupParams = {
+  ...qTableParams,
+  tables,
+  ...rlParams,
+  shares: sharingParam('experience', 'episode', 'policy'),
+  shareEvery,
+};
 
 export interface BackupTable extends ObservedTable {
   tdError: RunningMean;

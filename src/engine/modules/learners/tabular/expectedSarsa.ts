@@ -1,22 +1,13 @@
 import { showMaze } from '../shared/demos.ts';
-import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
+import { qRow, qTableHooks } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { backUp, backupParams, type BackupTable, createBackupTable } from './backup.ts';
 import { expectedSarsaPictures, observeBackup } from './backupScenes.ts';
 
-const params = {
-  ...qTableParams,
-  tables,
-  ...rlParams,
-  shares: sharingParam('experience', 'episode', 'policy'),
-  shareEvery,
-};
-
 /** Expected SARSA: Q(S, A) ← Q(S, A) + α [R + γ Σ π(a|S′) Q(S′, a) − Q(S, A)]. */
-export const expectedSarsa = defineRlLearner<typeof params, BackupTable>({
+export const expectedSarsa = defineRlLearner<typeof backupParams, BackupTable>({
   ...qTableHooks,
   id: 'expected-sarsa',
   label: 'Expected SARSA',
@@ -40,7 +31,7 @@ export const expectedSarsa = defineRlLearner<typeof params, BackupTable>({
       },
     ),
   },
-  params,
+  params: backupParams,
   rules: {
     ...Q_LEARNING_RULES,
     update: {

@@ -1,26 +1,17 @@
 import { maxValue } from '../shared/actionSelection.ts';
 import { showMaze, STEP_COST_MAZE } from '../shared/demos.ts';
-import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
+import { qRow, qTableHooks } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { backUp, backupParams, type BackupTable, createBackupTable } from './backup.ts';
 import { qLearningPictures } from './backupScenes.ts';
-
-const params = {
-  ...qTableParams,
-  tables,
-  ...rlParams,
-  shares: sharingParam('experience', 'episode', 'policy'),
-  shareEvery,
-};
 
 /**
  * One-step Q-learning: Q(S, A) ← Q(S, A) + α [R + γ max Q(S′, ·) − Q(S, A)]. In a one-shot matrix game every
  * step is terminal, which gives the stateless variant.
  */
-export const qLearning = defineRlLearner<typeof params, BackupTable>({
+export const qLearning = defineRlLearner<typeof backupParams, BackupTable>({
   ...qTableHooks,
   id: 'q-learning',
   label: 'Q-learning',
@@ -42,7 +33,7 @@ export const qLearning = defineRlLearner<typeof params, BackupTable>({
       window: 100,
     }),
   },
-  params,
+  params: backupParams,
   rules: Q_LEARNING_RULES,
   metrics: [tdErrorMetric],
   init: createBackupTable,

@@ -1,28 +1,19 @@
 import { showMaze } from '../shared/demos.ts';
-import { rlParams, shareEvery, sharingParam } from '../shared/params.ts';
-import { qRow, qTableHooks, qTableParams, tables } from '../shared/qTable.ts';
+import { qRow, qTableHooks } from '../shared/qTable.ts';
 import { defineRlLearner } from '../shared/rlLearner.ts';
 import { Q_LEARNING_RULES } from '../shared/rules.ts';
 import { tdErrorMetric } from '../shared/runningMean.ts';
-import { backUp, type BackupTable, createBackupTable } from './backup.ts';
+import { backUp, backupParams, type BackupTable, createBackupTable } from './backup.ts';
 import { sarsaPictures } from './backupScenes.ts';
 import { createSelections, NO_ACTION, type OnPolicyTable, selectOnPolicy } from './onPolicy.ts';
 import { hasExplored } from './selectionLog.ts';
-
-const params = {
-  ...qTableParams,
-  tables,
-  ...rlParams,
-  shares: sharingParam('experience', 'episode', 'policy'),
-  shareEvery,
-};
 
 type Memory = BackupTable & OnPolicyTable;
 
 /**
  * SARSA: Q(S, A) ← Q(S, A) + α [R + γ Q(S′, A′) − Q(S, A)], where A′ is the action that the agent takes next.
  */
-export const sarsa = defineRlLearner<typeof params, Memory>({
+export const sarsa = defineRlLearner<typeof backupParams, Memory>({
   id: 'sarsa',
   label: 'SARSA',
   summary:
@@ -46,7 +37,7 @@ export const sarsa = defineRlLearner<typeof params, Memory>({
     ),
   },
   quantityName: 'Q',
-  params,
+  params: backupParams,
   rules: {
     ...Q_LEARNING_RULES,
     update: {
