@@ -16,6 +16,9 @@ export interface ImportOptions extends ColumnChoice {
   nodes?: Readonly<Record<string, string>>;
 }
 
+/** The parameters of a dataset that hold its `ColumnChoice`: the target, then the features. */
+export const COLUMN_PARAMETERS = ['targetColumn', 'featureColumns'] as const;
+
 /** Leaves the choice of a dataset's columns to the import, as is right for a new table. */
 export const AUTOMATIC_COLUMNS = { 'environment.targetColumn': '', 'environment.featureColumns': '' };
 

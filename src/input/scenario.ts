@@ -2,7 +2,14 @@
 import { isObject, type JsonObject } from '../engine/contract/values.ts';
 import { splitColumnNames } from './delimited.ts';
 import { importData, type ImportedData, parameterOfKind } from './importData.ts';
-import { type ColumnChoice, DATA_KINDS, DATA_SLOTS, type DataKind, pathOfKind } from './kinds.ts';
+import {
+  COLUMN_PARAMETERS,
+  type ColumnChoice,
+  DATA_KINDS,
+  DATA_SLOTS,
+  type DataKind,
+  pathOfKind,
+} from './kinds.ts';
 import { type ImportReport, withContext } from './report.ts';
 
 export interface NormalizedScenario<T = unknown> {
@@ -26,9 +33,9 @@ function importCached(contents: string, kind: DataKind, choice: ColumnChoice): I
 }
 
 /** The columns that a dataset's parameters ask for. Empty parameters leave the choice to the import. */
-export function readColumnChoice({ targetColumn, featureColumns }: JsonObject): ColumnChoice {
-  const [target, features] = [targetColumn, featureColumns].map((value) =>
-    typeof value === 'string' ? value.trim() : '',
+export function readColumnChoice(dataset: JsonObject): ColumnChoice {
+  const [target, features] = COLUMN_PARAMETERS.map((key) =>
+    typeof dataset[key] === 'string' ? dataset[key].trim() : '',
   );
   return { ...(target && { target }), ...(features && { columns: splitColumnNames(features) }) };
 }
