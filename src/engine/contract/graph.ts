@@ -57,9 +57,8 @@ export function edgeCount(graph: Graph): number {
   return graph.complete ? (graph.n * (graph.n - 1)) / 2 : graph.targets.length / 2;
 }
 
-/** The endings of the warnings about what an imported graph has and runs ignore. */
+/** The warnings about what an imported graph has and runs ignore. */
 export const IGNORED_IN_GRAPH = {
   directions: 'The graph is directed; its edges are treated as undirected.',
   weights: 'Edge weights are ignored.',
-  column: 'was read as a weight and ignored.',
 };

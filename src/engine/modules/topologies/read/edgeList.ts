@@ -1,4 +1,3 @@
-import { IGNORED_IN_GRAPH } from '../../../contract/graph.ts';
 import { type ParsedGraph, NameIndex, quote } from './parsedGraph.ts';
 import type { Resumable } from '../../../contract/resumable.ts';
 import { forEachLine } from '../../../parsing/lines.ts';
@@ -37,7 +36,8 @@ export function* readEdgeList(text: string): Resumable<ParsedGraph> {
     if (hasWeight) weighted++;
   });
   if (names.list.length === 0) throw new Error(`line 1: found no edges, ${EXPECTED}`);
-  const warnings = weighted > 0 ? [`The third column of ${weighted} lines ${IGNORED_IN_GRAPH.column}`] : [];
+  const warnings =
+    weighted > 0 ? [`The third column of ${weighted} lines was read as a weight and ignored.`] : [];
   return yield* sortNumericNames({ names: names.list, edges, positions: null, groups: null, warnings });
 }
 
