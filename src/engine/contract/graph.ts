@@ -30,6 +30,10 @@ export function neighbour(graph: Graph, agent: number, k: number): number {
   return graph.targets[graph.offsets[agent] + k];
 }
 
+export function listNeighbours(graph: Graph, agent: number): number[] {
+  return Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k));
+}
+
 /** Whether a and b are joined, by binary search of the row of a. */
 export function adjacent(graph: Graph, a: number, b: number): boolean {
   if (graph.complete) return a !== b;

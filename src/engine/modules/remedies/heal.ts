@@ -1,4 +1,4 @@
-import { degree, neighbour } from '../../contract/graph.ts';
+import { degree, listNeighbours, neighbour } from '../../contract/graph.ts';
 import type { Host } from '../../contract/host.ts';
 import type { Envelope } from '../../contract/envelope.ts';
 import type { FullName } from '../../contract/metric.ts';
@@ -198,7 +198,7 @@ function findCrashedGroup(
   // The loop also visits the agents that it adds to the queue.
   for (const [crashed, onArrival] of queue) {
     if (onArrival <= (hopsLeft.get(crashed) ?? 0)) continue;
-    const neighbours = Array.from({ length: degree(graph, crashed) }, (_, k) => neighbour(graph, crashed, k));
+    const neighbours = listNeighbours(graph, crashed);
     const survivors = neighbours.filter((other) => alive[other] === 1);
     const left = survivors.length > 0 ? hops - 1 : onArrival;
     hopsLeft.set(crashed, left);

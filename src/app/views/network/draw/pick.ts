@@ -1,6 +1,6 @@
 /** Finds what the pointer or a key selects in the network view. */
 import { range } from 'd3';
-import { degree, neighbour } from '../../../../engine/contract/graph.ts';
+import { listNeighbours } from '../../../../engine/contract/graph.ts';
 import { distanceToSegment, type Point } from '../../drawing/draw/surface.ts';
 import { findLeader } from './leader.ts';
 import { forEachLink, laneOffset, markSegment, type NetworkFrame, nodeRadius, usesRaster } from './frame.ts';
@@ -93,7 +93,7 @@ export function selectByKey(
     case 'ArrowDown':
     case 'ArrowUp': {
       const from = agent ?? 0;
-      const neighbours = range(degree(graph, from)).map((k) => neighbour(graph, from, k));
+      const neighbours = listNeighbours(graph, from);
       const to = cycle(
         neighbours,
         current?.kind === 'edge' ? current.to : undefined,

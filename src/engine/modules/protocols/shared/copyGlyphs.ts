@@ -1,6 +1,6 @@
 /** The glyphs that show how many duplicates of the latest update each agent received, and the links that carry it. */
 import type { Glyph } from '../../../contract/explanation.ts';
-import { degree, edgeCount, neighbour } from '../../../contract/graph.ts';
+import { edgeCount, listNeighbours } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { CopyCounts } from './copyCounts.ts';
 import { newestSlot } from './seenSet.ts';
@@ -20,8 +20,7 @@ export const usedLinksGlyph: Glyph<{ copies: CopyCounts }> = {
   label: USED_LINK_LABEL,
   colour: 'ink',
   applies: (state, host) => !host.graph.complete && mayHaveDuplicates(state, host),
-  read: (_state, { graph }, _values, agent) =>
-    Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k)),
+  read: (_state, { graph }, _values, agent) => listNeighbours(graph, agent),
 };
 
 export const copiesGlyph: Glyph<{ copies: CopyCounts }> = {

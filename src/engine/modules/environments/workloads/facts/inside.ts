@@ -1,6 +1,6 @@
 /** Who has told an agent the news, and by which path it came. */
 import { formatQuantity } from '../../../../contract/format.ts';
-import { degree, neighbour } from '../../../../contract/graph.ts';
+import { listNeighbours } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { type Inside, MAX_DECIDING_AGENTS, type Recall } from '../../../../contract/inside.ts';
 import { counted } from '../../../../contract/wording.ts';
@@ -65,16 +65,13 @@ function describeWait(tree: SpreadTree, host: Host, agent: number): string {
   if (graph.complete) return `So far, ${tree.count} of ${host.n} know it.`;
   if (host.down > 0 && !listReachable(host, agent).some((other) => tree.nodeOf[other] >= 0))
     return 'Crashes have cut it off from all who know it.';
-  const neighbours = listNeighbours(host, agent).filter((other) => alive[other]);
+  const neighbours = listNeighbours(graph, agent).filter((other) => alive[other]);
   const knowing = neighbours.filter((other) => tree.nodeOf[other] >= 0).length;
   if (neighbours.length === 0) return '';
   if (neighbours.length === 1)
     return `Its only neighbour ${knowing > 0 ? 'knows it' : 'does not know it either'}.`;
   return `Of its ${counted(neighbours.length, 'neighbour')}, ${knowing || 'none'} ${knowing > 1 ? 'know' : 'knows'} it.`;
 }
-
-const listNeighbours = ({ graph }: Host, agent: number): number[] =>
-  Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k));
 
 /** The running agents to which a path leads, also over the links that mitigations have added. */
 function listReachable(host: Host, agent: number): number[] {
@@ -85,7 +82,7 @@ function listReachable(host: Host, agent: number): number[] {
   const reached = new Set([agent]);
   // The loop also visits the agents that it adds.
   for (const one of reached)
-    for (const other of [...listNeighbours(host, one), ...(added.get(one) ?? [])])
+    for (const other of [...listNeighbours(host.graph, one), ...(added.get(one) ?? [])])
       if (host.alive[other]) reached.add(other);
   return [...reached];
 }

@@ -1,4 +1,4 @@
-import { degree, neighbour } from '../../../../contract/graph.ts';
+import { listNeighbours } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 
 /** Symmetric peer lists. Those of agent a are in `targets`, from `offsets[a]` up to `offsets[a + 1]`. */
@@ -15,7 +15,7 @@ export function buildOverlay(host: Host, peers: number): Overlay {
   const { n, graph } = host;
   const usesTopology = !graph.complete || n <= peers + 1;
   const peerLists = usesTopology
-    ? listNeighbours(host)
+    ? Array.from({ length: n }, (_, agent) => listNeighbours(graph, agent))
     : drawRandomRings(host, Math.max(1, Math.ceil(peers / 2)));
   const offsets = new Int32Array(n + 1);
   for (let agent = 0; agent < n; agent++) offsets[agent + 1] = offsets[agent] + peerLists[agent].length;
@@ -26,11 +26,6 @@ export function buildOverlay(host: Host, peers: number): Overlay {
   }
   return { offsets, targets };
 }
-
-const listNeighbours = ({ n, graph }: Host): number[][] =>
-  Array.from({ length: n }, (_, agent) =>
-    Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k)),
-  );
 
 /** Each ring links all agents in a random order. Returns each agent's peers, without duplicates. */
 function drawRandomRings({ n, moduleRandom: random }: Host, rings: number): number[][] {

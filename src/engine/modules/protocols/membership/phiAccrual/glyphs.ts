@@ -3,8 +3,7 @@
 
 import type { Channel } from '../../../../contract/channel.ts';
 import type { Glyph } from '../../../../contract/explanation.ts';
-import { degree, neighbour } from '../../../../contract/graph.ts';
-import type { Host } from '../../../../contract/host.ts';
+import { degree, listNeighbours, neighbour } from '../../../../contract/graph.ts';
 import { isPauseDue } from '../../../../contract/resumable.ts';
 import { describeSuspects } from '../detectorStats.ts';
 import { currentPhi, findLink, type PhiAccrualState } from './monitors.ts';
@@ -13,15 +12,14 @@ import type { Values } from './params.ts';
 /** What is shown is capped, because φ grows without bound after a crash. */
 const MAX_DISPLAYED_PHI = 20;
 
-export const listNeighbours = ({ graph }: Host, agent: number): number[] =>
-  Array.from({ length: degree(graph, agent) }, (_, k) => neighbour(graph, agent, k));
-
 export const glyphs: Glyph<PhiAccrualState, Values>[] = [
   {
     kind: 'number',
     label: `Highest φ, up to ${MAX_DISPLAYED_PHI}`,
     read(state, host, values, agent) {
-      const levels = listNeighbours(host, agent).map((peer) => currentPhi(state, host, values, agent, peer));
+      const levels = listNeighbours(host.graph, agent).map((peer) =>
+        currentPhi(state, host, values, agent, peer),
+      );
       return Math.min(MAX_DISPLAYED_PHI, Math.max(0, ...levels));
     },
   },
@@ -30,7 +28,7 @@ export const glyphs: Glyph<PhiAccrualState, Values>[] = [
     label: 'Suspicions',
     read(state, host, _values, agent) {
       const isSuspected = (peer: number) => state.suspects[findLink(state, host, agent, peer)] === 1;
-      return describeSuspects(listNeighbours(host, agent).filter(isSuspected));
+      return describeSuspects(listNeighbours(host.graph, agent).filter(isSuspected));
     },
   },
 ];

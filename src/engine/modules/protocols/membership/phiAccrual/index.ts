@@ -1,4 +1,4 @@
-import { degree, neighbour } from '../../../../contract/graph.ts';
+import { degree, listNeighbours, neighbour } from '../../../../contract/graph.ts';
 import { NO_AGENT } from '../../../../contract/host.ts';
 import { defineProtocol } from '../../../../contract/protocol.ts';
 import { percent } from '../../../../math/ratio.ts';
@@ -24,7 +24,7 @@ import {
 } from '../detectorStats.ts';
 import { suspectAction } from '../suspectAction.ts';
 import { clearWindow } from './arrivalWindow.ts';
-import { glyphs, listNeighbours, phiChannel } from './glyphs.ts';
+import { glyphs, phiChannel } from './glyphs.ts';
 import {
   checkThresholds,
   createPhiAccrualState,
@@ -79,7 +79,7 @@ export const phiAccrual = defineProtocol<typeof params, PhiAccrualState>({
   messages: [{ id: 'heartbeat', label: 'Heartbeat', glyph: 'control' }],
   describeMessage: describePiggyback,
   inspect(state, host, values, agent) {
-    const peers = listNeighbours(host, agent);
+    const peers = listNeighbours(host.graph, agent);
     return tableOf('Monitored peers', ['Peer', 'Suspicion φ', 'Suspected'], peers, (peer, k) => [
       formatAgent(peer),
       currentPhi(state, host, values, agent, peer),

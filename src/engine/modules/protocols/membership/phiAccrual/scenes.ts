@@ -1,6 +1,7 @@
 // Plots φ against the time since the last heartbeat, for the neighbours of one agent. Each neighbour climbs
 // its own curve while it is silent, and drops back to 0 at a heartbeat.
 
+import { listNeighbours } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type {
   PlotLine,
@@ -11,7 +12,6 @@ import type {
   SceneStyle,
 } from '../../../../contract/scene.ts';
 import type { IntervalEstimate } from './arrivalWindow.ts';
-import { listNeighbours } from './glyphs.ts';
 import { estimateInterval, findLink, type PhiAccrualState, silentSince } from './monitors.ts';
 import type { Values } from './params.ts';
 import { deviationsAt, phi } from './phi.ts';
@@ -83,7 +83,7 @@ function readNeighbours(
   maxPhi: number,
 ): Neighbour[] {
   const neighbours: Neighbour[] = [];
-  for (const peer of listNeighbours(host, agent).slice(0, MAX_SHOWN_PEERS)) {
+  for (const peer of listNeighbours(host.graph, agent).slice(0, MAX_SHOWN_PEERS)) {
     const link = findLink(state, host, agent, peer);
     const { mean, deviation } = estimateInterval(state, values, link);
     const silence = host.now - silentSince(state, values, agent, link);
