@@ -1,6 +1,12 @@
-import { type ReactNode, useCallback, useSyncExternalStore } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { useController, useFailures, useOptionalSession, usePlayground } from '../context.ts';
+import {
+  useController,
+  useFailures,
+  useOptionalSession,
+  usePlayground,
+  useSessionValue,
+} from '../context.ts';
 import { findAction } from '../../../document/settle.ts';
 import { followsSwitch } from '../../../document/switches.ts';
 import { CauseNote } from './CauseNote.tsx';
@@ -20,13 +26,9 @@ export function Tally(): ReactNode {
   const applied = commands.slice(0, usePlayground('appliedCommands'));
   const latest = applied.findLast((one, at) => followsSwitch(display, applied[at + 1] ?? one, one));
   const cause = display?.obstacles?.find(({ path }) => path === latest?.path);
-  const subscribe = useCallback(
-    (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
-    [session],
-  );
   const read = (metric = ''): number => session?.data.metricAt(metric, session.data.time) ?? NaN;
-  const score = useSyncExternalStore(subscribe, () => Math.round(read(tally?.score)));
-  const figure = useSyncExternalStore(subscribe, () => {
+  const score = useSessionValue(() => Math.round(read(tally?.score)));
+  const figure = useSessionValue(() => {
     const counts = [tally?.count, tally?.of].map(read);
     return counts.every(Number.isFinite) ? counts.join(' of ') : '–';
   });
@@ -34,7 +36,7 @@ export function Tally(): ReactNode {
     useController().clock.status,
     ({ caughtUp, time, pace, speed }) => caughtUp !== null && (1 - caughtUp) * time > MAX_LAG * pace * speed,
   );
-  const isEmpty = useSyncExternalStore(subscribe, () => read(tally?.of) === 0);
+  const isEmpty = useSessionValue(() => read(tally?.of) === 0);
   const failureOf = useFailures();
   if (!tally) return null;
   if (isEmpty && !isBehind)

@@ -1,9 +1,9 @@
 import { Pencil } from 'lucide-react';
-import { type ReactNode, useCallback, useState, useSyncExternalStore } from 'react';
+import { type ReactNode, useState } from 'react';
 import { PIXEL_SIDE } from '../../../../engine/contract/pixels.ts';
 import { Lazy } from '../../../common/Lazy.tsx';
 import { Menu } from '../../../common/Menu.tsx';
-import { useOptionalSession, usePlayground } from '../../context.ts';
+import { useOptionalSession, usePlayground, useSessionValue } from '../../context.ts';
 import './drawing.css';
 
 const loadEditor = async () => (await import('./PixelEditor.tsx')).PixelEditor;
@@ -18,13 +18,7 @@ const outline = (pixels: ArrayLike<number> = []): string =>
 export function TargetPicture({ controls }: { controls?: readonly string[] }): ReactNode {
   const path = usePlayground('document').display?.drawing;
   const session = useOptionalSession();
-  const subscribe = useCallback(
-    (listener: () => void) => session?.subscribe(listener) ?? (() => {}),
-    [session],
-  );
-  const shape = useSyncExternalStore(subscribe, () =>
-    outline(session?.data.glyphs.find(({ target }) => target)?.target),
-  );
+  const shape = useSessionValue(() => outline(session?.data.glyphs.find(({ target }) => target)?.target));
   const [seen, setSeen] = useState({ shape, isChanged: false });
   if (shape && shape !== seen.shape) setSeen({ shape, isChanged: seen.shape !== '' });
   if (path === undefined) return null;
