@@ -48,3 +48,7 @@ export function timesOf(
   const horizon = initialHorizon(view, pace);
   return { time: Math.min(timeAfter({ ...view, pace }, seconds), horizon), horizon };
 }
+
+/** The seconds over which the page measures a document: its own duration, or else its time axis. */
+export const durationOf = (document: PlaygroundDocument): number =>
+  document.view.duration ?? timesOf(document).horizon;
