@@ -68,7 +68,7 @@ function keepsMeasure(catalog: Catalog, before: Scenario, after: Scenario): bool
 }
 
 /** The start of the system that takes the place of a document's. What it has taken over is as it was at the old start. */
-export function moveStart(document: PlaygroundDocument, successor: RunSpec): Start {
+function moveStart(document: PlaygroundDocument, successor: RunSpec): Start {
   const opening = openingOf(document);
   const [start, before, after] = [opening, document, successor].map(settingsOf);
   // The old start's protocol, say, need not run in the new environment.

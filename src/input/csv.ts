@@ -6,7 +6,7 @@ export type CsvCell = string | number | boolean | null | undefined;
 const FORMULA = /^'*(?:[\t\r]|\s*[=+\-@＝＋－＠])/;
 
 /** Prefixes an apostrophe to text that a spreadsheet would treat as a formula. */
-export const escapeCell = (text: string): string => (FORMULA.test(text) ? `'${text}` : text);
+const escapeCell = (text: string): string => (FORMULA.test(text) ? `'${text}` : text);
 
 /** The inverse of `escapeCell`. */
 export const unescapeCell = (text: string): string =>

@@ -28,7 +28,7 @@ export function quantile95(freedom: number, comparisons = 1): number {
 }
 
 /** P(T <= t) through the regularised incomplete beta function. */
-export function studentCdf(t: number, freedom: number): number {
+function studentCdf(t: number, freedom: number): number {
   const x = freedom / (freedom + t * t);
   const tail = incompleteBeta(x, freedom / 2, 0.5) / 2;
   return t >= 0 ? 1 - tail : tail;

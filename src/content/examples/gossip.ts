@@ -18,7 +18,7 @@ const FALSE_SUSPICIONS = 'protocol.false-suspicions';
 
 const formatSeconds = (seconds: number): string => formatQuantity(seconds, 's', 2);
 
-export const describeReach = (run: Reading): string =>
+const describeReach = (run: Reading): string =>
   run.has(TIME_TO_ALL) ? `everyone in ${run.text(TIME_TO_ALL)}` : `${run.text(COVERAGE)} in ${run.time}`;
 
 function wordHubs({ current, at, general, hasOtherSettings }: CardFinding): Wording {

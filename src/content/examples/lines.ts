@@ -73,8 +73,8 @@ export const upToBend = ({ shape: { bend } }: DesignResult, noun?: string): Word
   bend !== undefined && say` up to about ${noun ? sizeOf(bend, noun) : marked(bend)}`;
 
 /** A sentence for a design whose line levels off. "Sharing helps up to about 16" would seem to warn against sharing beyond. */
-export const beyondBend = ({ shape: { bend } }: DesignResult, noun = 'agent'): Wording | false =>
-  bend !== undefined && say` Beyond about ${sizeOf(bend, noun)}, more add little.`;
+export const beyondBend = ({ shape: { bend } }: DesignResult): Wording | false =>
+  bend !== undefined && say` Beyond about ${sizeOf(bend)}, more add little.`;
 
 /** Whether a learner's values start at 0. Optimistic ones would draw it to untried moves, and so shorten its search. */
 export const startsBlank = ({ setting }: DesignResult): boolean => setting('learner.firstValue') === 0;

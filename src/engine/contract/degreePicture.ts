@@ -3,7 +3,7 @@ import { degree, type Graph, minHubDegree } from './graph.ts';
 
 export const DEGREE_PICTURE = 'Agents by their links';
 /** A smaller graph is clear as a network, and a larger one has no room for spokes. */
-export const MIN_DEGREE_AGENTS = 30;
+const MIN_DEGREE_AGENTS = 30;
 const MAX_AGENTS = 600;
 
 export function hasDegreePicture(graph: Graph): boolean {

@@ -34,7 +34,7 @@ export function formatNumber(value: number, digits = 3): string {
   return formatRounded(value, decimalsFor(size, digits));
 }
 
-export const isCurrency = (unit: string): boolean => unit === '$' || unit === '€';
+const isCurrency = (unit: string): boolean => unit === '$' || unit === '€';
 
 function formatAmount(size: number, digits: number): string {
   const decimals = decimalsFor(size, digits);

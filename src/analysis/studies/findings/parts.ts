@@ -12,7 +12,7 @@ import type { ByPath, Row } from '../study.ts';
 import { type Mechanism, mechanisms as known } from './mechanisms.ts';
 
 /** Each additional mechanism doubles the number of runs. */
-export const MAX_MECHANISMS = 6;
+const MAX_MECHANISMS = 6;
 
 /** An ablation of two designs, with every subset of the mechanisms switched off in both. */
 export interface Parts {

@@ -25,7 +25,7 @@ export const LANE = { offset: 10, gap: 32, edge: 13 };
 type MarkerGroup = ChartMarker & { labels: Set<string> };
 
 /** One marker for each group of instants at one place, with the group's distinct labels. Periods stay apart. */
-export function groupMarkers(markers: readonly ChartMarker[], scale: (x: number) => number): MarkerGroup[] {
+function groupMarkers(markers: readonly ChartMarker[], scale: (x: number) => number): MarkerGroup[] {
   const groups: MarkerGroup[] = [];
   for (const marker of markers.toSorted((a, b) => a.x - b.x)) {
     const last = groups.at(-1);

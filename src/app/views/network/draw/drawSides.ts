@@ -65,7 +65,7 @@ export function drawSides(surface: Surface, frame: NetworkFrame): void {
 }
 
 /** Whether a side still commits log entries since the partition began. Undefined while it is too early to tell. */
-export function judgeSide(
+function judgeSide(
   data: RunData,
   members: readonly number[],
   time: number,

@@ -18,7 +18,7 @@ export const SUSCEPTIBLE = 0;
 export const INFECTIVE = 1;
 export const REMOVED = 2;
 
-export const NO_SLOT = -1;
+const NO_SLOT = -1;
 
 export const compartmentChannel = {
   id: 'role',

@@ -3,7 +3,7 @@ import type { Scaling, ScalingMeasure } from '../../../contract/scaling.ts';
 import type { Scenario } from '../../../contract/scenario.ts';
 
 /** Whether every message arrives, as closed forms usually assume. */
-export const isFaultless = ({ network, faults = [] }: Scenario): boolean =>
+const isFaultless = ({ network, faults = [] }: Scenario): boolean =>
   network.loss === 0 && faults.length === 0;
 
 /** Whether, in addition, every agent can reach every other directly. */

@@ -68,7 +68,7 @@ export const isSameProcess = (a: Process, b: Process): boolean => JSON.stringify
 export const hasSameMeasure = (a: Process, b: Process): boolean => a.tasks > 0 === b.tasks > 0;
 
 /** Whether one process is an edit of the other, and not another starting point. */
-export const isRelated = (a: Process, b: Process): boolean =>
+const isRelated = (a: Process, b: Process): boolean =>
   hasSameMeasure(a, b) && a.steps.some((step) => b.steps.some(({ name }) => name === step.name));
 
 /** The visitor's system, and the kept runs that can share its axes. */
