@@ -8,7 +8,8 @@ const { navigate, replaceHash, routeStore, startRouting } = await import(
 vi.resetModules();
 
 const address = { hash: '' };
-let dispatchHashChange: () => void;
+const listeners: Record<string, () => void> = {};
+const dispatchHashChange = (): void => listeners.hashchange();
 
 beforeAll(() => void vi.useFakeTimers());
 afterAll(() => void vi.useRealTimers());
@@ -18,7 +19,7 @@ beforeEach(() => {
   const write = (_state: unknown, _title: string, hash: string) => (address.hash = hash);
   vi.stubGlobal('location', address);
   vi.stubGlobal('history', { pushState: write, replaceState: write });
-  vi.stubGlobal('addEventListener', (_type: string, listener: () => void) => (dispatchHashChange = listener));
+  vi.stubGlobal('addEventListener', (type: string, listener: () => void) => (listeners[type] = listener));
   startRouting();
 });
 
@@ -92,6 +93,15 @@ it('repeats a write that the browser has refused', () => {
   replaceHash('v1.refused');
   vi.advanceTimersByTime(1000);
   expect(address.hash).toBe('#v1.refused');
+});
+
+it('leaves the address alone once a reload has begun, and writes it if the page stays', () => {
+  listeners.beforeunload();
+  replaceHash('v1.late', false, 'item');
+  vi.advanceTimersByTime(3000);
+  expect(address.hash).toBe('#playground?example=finance');
+  vi.advanceTimersByTime(3000);
+  expect(address.hash).toBe('#v1.late');
 });
 
 it('navigates as a link does when the browser refuses a new entry', () => {

@@ -32,6 +32,13 @@ let knownHash = '';
  */
 const HISTORY_LIMIT = { windowMs: 30_000, burst: 40, intervalMs: 750 };
 
+/**
+ * A reload opens the address as it was at its start. If the address changes before the new page arrives, Chromium drops
+ * the entry's state, and with it the way to the latest edit. No event says that a page stays after all, hence the limit.
+ */
+const UNLOAD_WAIT_MS = 5000;
+let unloadBeganAt = -Infinity;
+
 /** When the latest updates were made, up to a burst of them, oldest first. */
 let updateTimes: number[] = [];
 /** What `replaceHash` has yet to write. */
@@ -59,6 +66,7 @@ export const workOfEntry = (): string | undefined => history.state?.workId;
 function writePending(): void {
   // A link that has been followed but not yet read goes first.
   if (!pending || location.hash !== knownHash) return;
+  if (Date.now() < unloadBeganAt + UNLOAD_WAIT_MS) return writePendingLater();
   const { target, addsEntry, workId } = pending;
   const isSameAddress = target === location.hash;
   const isWritten =
@@ -108,6 +116,9 @@ function readLocation(): void {
 
 export function startRouting(): void {
   addEventListener('hashchange', readLocation);
+  addEventListener('beforeunload', () => {
+    unloadBeganAt = Date.now();
+  });
   readLocation();
 }
 
