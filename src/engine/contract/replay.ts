@@ -109,8 +109,8 @@ export interface TaskReplay extends TeamStructure {
   /** On a benchmark: the agents that have the strong model, and the price of a call in cents. */
   models?: { strong: readonly number[]; cheapPrice: number; strongPrice: number };
   dishonest: readonly number[];
-  /** One agent of a team worked alone, as when all others were down. The task then has no links or rule. */
-  isLeftToOne?: boolean;
+  /** If one agent worked alone, as when all others were down: its team. The task itself then has no links or rule. */
+  absentTeam?: TeamStructure & Pick<TaskReplay, 'orchestrator' | 'dishonest'>;
   /** An agent that was down from the start has a crash at `startedAt`. */
   crashes: readonly { agent: number; at: number }[];
   steps: readonly ReplayStep[];
@@ -133,6 +133,9 @@ export interface TaskReplay extends TeamStructure {
   /** Each step rewrites the same item, instead of adding a part. */
   isRelay?: boolean;
 }
+
+/** Any task stands for its whole team, also one that was left to a single agent. */
+export const teamOf = (task: TaskReplay): TaskReplay => ({ ...task, ...task.absentTeam });
 
 type Assignment = Pick<ReplayAttempt, 'agent' | 'step'>;
 

@@ -1,6 +1,5 @@
 import { range, sum } from 'd3';
 import { expect, it } from 'vitest';
-import { canFlow, keepWholeTeams } from '../../../../src/app/views/stage/draw/flow/index.ts';
 import { paintStage } from '../../../../src/app/views/stage/draw/stage.ts';
 import { examples } from '../../../../src/content/examples/index.ts';
 import { planningTask, teamTasks } from '../../../../src/content/measuredTeams/tasks.ts';
@@ -119,18 +118,17 @@ it.each(['finding-and-choosing', 'cheap-or-strong'])('%s keeps its replay, and h
   expect(look(open(id, {}, 60))).toMatchObject({ isFlowing: false, text: expect.stringContaining('Solved') });
 });
 
-it('flows on through the tasks that a lone survivor of crashes did', () => {
-  const runs = open('storm', {}, 200);
-  let teams: Parameters<typeof canFlow>[0] = [];
+it.each([...DESIGNS, 'chain'])('draws the whole %s team from a task that a lone survivor did', (design) => {
+  const runs = open('storm', { 'architecture.id': design }, 200);
   let loneTasks = 0;
   for (const time of range(200, 500, 3)) {
     for (const { seek } of runs) seek(time);
-    const latest = runs.map(({ session }) => session.replays.find(time, Infinity));
-    if (!teams[0] && !canFlow(latest)) continue;
-    if (!canFlow(latest)) loneTasks++;
-    else expect(look(runs).drawAt(0.5).paths.join()).not.toContain('NaN');
-    teams = keepWholeTeams(teams, latest);
-    expect(canFlow(teams)).toBe(true);
+    const { isFlowing, plan, drawAt } = look(runs);
+    expect(isFlowing).toBe(true);
+    if (!runs[0].session.replays.find(time, Infinity)?.absentTeam) continue;
+    loneTasks++;
+    expect(plan.rows[0].flowing?.graph.discs).toHaveLength(4);
+    expect(drawAt(0.5).paths.join()).not.toContain('NaN');
   }
   expect(loneTasks).toBeGreaterThan(0);
 });

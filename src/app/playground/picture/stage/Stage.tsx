@@ -19,6 +19,7 @@ import { useSnapshot } from '../../headline/useSnapshot.ts';
 import { hasStage } from '../../../../document/presentation.ts';
 import { useLiveRuns } from '../../useLiveRuns.ts';
 import { useSource } from '../../source.ts';
+import { teamOf } from '../../../../engine/contract/replay.ts';
 import { readFigures } from './figures.ts';
 import { countsTasks } from './outcomes.ts';
 import { useShows } from '../../host.ts';
@@ -83,8 +84,9 @@ export function Stage({ panes, shown, editable, toolbarTarget }: StageProps): Re
       selected: selection?.kind === 'agent' && (selection.run ?? 0) === run ? selection.agent : undefined,
       readFigures(replays, flows) {
         if (!snapshot) return { branches: [], hidesRates: measured !== undefined };
+        const wholeTeams = replays.map((task) => task && teamOf(task));
         const teams = scenarios.map((_, one) => ({
-          team: replays[rows.indexOf(one)],
+          team: wholeTeams[rows.indexOf(one)],
           groups: flows[rows.indexOf(one)]?.groups,
         }));
         const figures = readFigures(snapshot, run, { metrics, teams, scores, showsCost });

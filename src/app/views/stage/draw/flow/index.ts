@@ -1,6 +1,6 @@
 /** The stage with many tasks at once. One enters with each beat, and they cross the team's graph in turn. */
 import { greatest, sum } from 'd3';
-import type { TaskFlow, TaskReplay } from '../../../../../engine/contract/replay.ts';
+import { type TaskFlow, type TaskReplay, teamOf } from '../../../../../engine/contract/replay.ts';
 import type { Marks } from '../../../drawing/draw/marks.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
 import { layOutEnds } from '../ends.ts';
@@ -41,20 +41,12 @@ function suitsFlow(team: TaskReplay): boolean {
   return agents === 1 || (worksTogether && agents <= MAX_AGENTS[isChain(team) ? 'chain' : 'fan']);
 }
 
-/** `teams` has any task of each run, or null while that is unknown. */
-export const canFlow = (teams: readonly (TaskReplay | null)[]): boolean =>
-  teams.length <= MAX_ROWS && teams.some(Boolean) && teams.every((team) => !team || suitsFlow(team));
+/** `tasks` has any task of each run, or null while that is unknown. */
+export const canFlow = (tasks: readonly (TaskReplay | null)[]): boolean =>
+  tasks.length <= MAX_ROWS && tasks.some(Boolean) && tasks.every((task) => !task || suitsFlow(teamOf(task)));
 
-/** By row: a task that shows the whole team. Otherwise a single task that was left to one agent would end the flow. */
-export const keepWholeTeams = (
-  earlier: readonly (TaskReplay | null)[],
-  latest: readonly (TaskReplay | null)[],
-): (TaskReplay | null)[] =>
-  latest.map((task, row) =>
-    task?.isLeftToOne && earlier[row]?.agents === task.agents ? earlier[row] : task,
-  );
-
-export function layOutFlow(teams: readonly TaskReplay[], size: Size): PlannedRow[] {
+export function layOutFlow(tasks: readonly TaskReplay[], size: Size): PlannedRow[] {
+  const teams = tasks.map(teamOf);
   const isAlone = ({ agents }: TaskReplay): boolean => agents === 1;
   const weights = teams.map((team) => (isChain(team) && teams.some(isAlone) ? CHAIN_WEIGHT : 1));
   const namesShare = isNarrowStage(size.width) ? 0.4 : 0.335;
@@ -111,7 +103,7 @@ export function planPane(
 /** A task of another team does not fit the graph, and one that a crashed agent worked on would pass through it. */
 const fitsTeam = (task: TaskReplay, team: TaskReplay, alive?: Uint8Array): boolean =>
   task.agents === team.agents &&
-  (task.links === team.links || task.isLeftToOne === true) &&
+  teamOf(task).links === team.links &&
   [...task.attempts, ...task.reviews].every(({ agent }) => alive?.[agent] !== 0);
 
 /** The flowing task that reaches an agent in the present beat, if one does. */

@@ -1,6 +1,11 @@
 /** Turns the record of a finished task (its trail) into the animation that the team view (the stage) replays. */
 import { EQUIVOCATING, type Host, LYING } from '../../../../contract/host.ts';
-import { isMisrouted, type TaskOutcome, type TaskReplay } from '../../../../contract/replay.ts';
+import {
+  isMisrouted,
+  type TaskOutcome,
+  type TaskReplay,
+  type TeamStructure,
+} from '../../../../contract/replay.ts';
 import type { StepModels } from '../../../../contract/task.ts';
 import { agentSkill } from '../../../tasks/success.ts';
 import { overlookedByAll } from './coverage.ts';
@@ -37,6 +42,22 @@ const describeModels = (team: Team, models: StepModels, agents: readonly number[
   cheapPrice: models.cheap.price,
   strongPrice: models.strong.price,
 });
+
+function describeTeam<V extends TeamValues>(
+  { host, designValues, run }: Team<V>,
+  design: Design<V>,
+  agents: readonly number[],
+): TeamStructure & Pick<TaskReplay, 'orchestrator' | 'dishonest' | 'absentTeam'> {
+  const team = {
+    ...design.structure?.(designValues),
+    orchestrator: run.orchestrator,
+    dishonest: agents.filter((agent) => isDishonest(host, agent)),
+  };
+  if (!run.isSolo) return team;
+  const hasTeam = design.structure !== undefined && host.n > 1;
+  const absentTeam = hasTeam ? { ...team, orchestrator: design.isOrchestrated ? 0 : -1 } : undefined;
+  return { orchestrator: -1, dishonest: [], absentTeam };
+}
 
 export function listOutcomes({ run }: Team, failure: FailureCause | undefined): TaskOutcome[] {
   const outcomes: TaskOutcome[] = failure ? ['failed', failure] : ['solved'];
@@ -75,21 +96,17 @@ export function createReplay<V extends TeamValues>(
   // Agent 0 is the root, and counts as its own manager.
   const managerOf = (agent: number): number =>
     agent === 0 ? 0 : (design.managerOf?.(agent, host.n, designValues) ?? 0);
-  const structure = run.isSolo ? undefined : design.structure?.(designValues);
   const replay: TaskReplay = {
-    ...structure,
-    ...(run.isSolo && design.structure && host.n > 1 && { isLeftToOne: true }),
+    ...describeTeam(team, design, agents),
     ...outcome,
     serial: run.task.serial,
     isRelay: run.task.isRelay,
     startedAt: run.startedAt,
     endedAt: host.now,
     agents: host.n,
-    orchestrator: run.isSolo ? -1 : run.orchestrator,
     managers: design.managerOf && agents.map(managerOf),
     specialties: hasSpecialties ? agents.map((agent) => findSpecialty(host, agent)) : undefined,
     models: models && describeModels(team, models, agents),
-    dishonest: run.isSolo ? [] : agents.filter((agent) => isDishonest(host, agent)),
     crashes: listCrashes(team, trail, agents),
     caught: listCaught(team, trail),
     readings,
