@@ -104,14 +104,26 @@ it('draws the same picture after a rewind', () => {
   expect(look(runs).drawAt(0.5)).toEqual(before);
 });
 
-it('passes no task through a crashed agent, and flows on without it', () => {
+const isMoving = (run: ReturnType<typeof drive>): boolean =>
+  new Set([0.3, 0.6].map((time) => JSON.stringify(look([run]).drawAt(time)))).size > 1;
+
+it('passes no task through a crashed agent of a chain, and flows on without it', () => {
   const [run] = open('sequential-task');
-  const isMoving = (): boolean =>
-    new Set([0.3, 0.6].map((time) => JSON.stringify(look([run]).drawAt(time)))).size > 1;
   run.command({ do: 'crash', agent: 1 });
-  expect(isMoving()).toBe(false);
+  expect(isMoving(run)).toBe(false);
   run.seek(900);
-  expect(isMoving()).toBe(true);
+  expect(isMoving(run)).toBe(true);
+});
+
+it.each([
+  ['decentralized', [1], true],
+  ['decentralized', [0, 1, 2, 3], false],
+  ['centralized', [1], true],
+  ['centralized', [0], false],
+])('a %s team with agents %j down has moving tasks: %s', (design, agents, moves) => {
+  const [run] = open('team-designs', { agents: 4, 'architecture.id': design });
+  for (const agent of agents) run.command({ do: 'crash', agent });
+  expect(isMoving(run)).toBe(moves);
 });
 
 it.each(['finding-and-choosing', 'cheap-or-strong'])('%s keeps its replay, and has the ends', (id) => {

@@ -161,6 +161,8 @@ export function layOutChain({ agents }: TaskReplay, row: StageRow): Graph {
     legs: listStops(chain).length - 1,
     legOf: (agent) => agent + 1,
     drawStill: (marks, pane) => drawChain(marks, chain, pane),
-    drawMoving: (marks, pane, task, progress) => drawPassing(marks, chain, pane, task, progress),
+    drawMoving(marks, pane, task, { progress, isDown }) {
+      if (!task.attempts.some(({ agent }) => isDown(agent))) drawPassing(marks, chain, pane, task, progress);
+    },
   };
 }

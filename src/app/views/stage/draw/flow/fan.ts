@@ -11,7 +11,7 @@ import { drawBand, noteSizeOf } from '../ends.ts';
 import { measureRoute, shift } from '../routes.ts';
 import type { StageRow } from '../rows.ts';
 import { type Lanes, layOutLanes } from './lanes.ts';
-import { findWayOut, type Graph, MIN_WORDY_UNIT, type Pane, ramp, TRAY_WIDTH } from './pane.ts';
+import { findWayOut, type Graph, MIN_WORDY_UNIT, type Pane, type Passage, ramp, TRAY_WIDTH } from './pane.ts';
 import {
   boxAround,
   drawPart,
@@ -38,6 +38,8 @@ const MESSAGES = { from: 1.25, flight: 0.4 };
 
 interface LanePart {
   step: number;
+  /** Its worker, or -1. */
+  agent: number;
   /** Before and after its worker. */
   before: PartState;
   after: PartState;
@@ -48,8 +50,8 @@ const isOverlooked = (task: TaskReplay, step: number): boolean => task.steps[ste
 function describePart(task: TaskReplay, step: number, agent = -1): LanePart {
   const attempt = task.attempts.findLast((one) => one.step === step && one.agent === agent);
   const after = stateOfPart(task, step, attempt?.result ?? OPEN);
-  if (showsCatch(task, step) || isOverlooked(task, step)) return { step, before: 'missing', after };
-  return { step, before: isMisrouted(task, { agent, step }) ? 'astray' : 'moving', after };
+  if (showsCatch(task, step) || isOverlooked(task, step)) return { step, agent, before: 'missing', after };
+  return { step, agent, before: isMisrouted(task, { agent, step }) ? 'astray' : 'moving', after };
 }
 
 /** By lane. Agents without links each take the whole task. A part that no worker took goes along with the first. */
@@ -57,7 +59,7 @@ function dealParts(task: TaskReplay, { lanes }: Lanes): LanePart[][] {
   const steps = range(task.steps.length);
   const findLane = (agent?: number): number =>
     lanes.findIndex(({ workers }) => workers.some((one) => one.agent === agent));
-  if (!task.links)
+  if (!task.links && task.attempts.length > 0)
     return lanes.map(({ workers }) =>
       workers
         .filter(({ agent }) => task.attempts.some((attempt) => attempt.agent === agent))
@@ -81,14 +83,22 @@ function nameEvent(task: TaskReplay, step: number, state: PartState): string | u
 }
 
 /** The parts of a task between the entry and the outlet, with a word on the first that something happened to. */
-function drawDealt(marks: Marks, row: StageRow, layout: Lanes, task: TaskReplay, x: number): void {
+function drawDealt(
+  marks: Marks,
+  row: StageRow,
+  layout: Lanes,
+  task: TaskReplay,
+  x: number,
+  { isDown }: Passage,
+): void {
   const { lanes, entry, outlet, spacing, isRouted } = layout;
   const tray = fitTray(task.steps.length, TRAY_WIDTH * row.unit);
   const isWhole = lanes.length === 1 && !isRouted;
   const apart = isWhole ? 0 : ramp(x, entry.x, layout.x.open) - ramp(x, layout.x.close, outlet.x);
   const blend = (whole: number, split: number): number => interpolateNumber(whole, split)(apart);
   const isWorked = x > layout.x.workers;
-  const parts = dealParts(task, layout).flatMap((own, lane) => {
+  const parts = dealParts(task, layout).flatMap((dealt, lane) => {
+    const own = dealt.filter(({ agent }) => !isDown(agent));
     const grid = fitGrid(own.length, (isRouted ? 0.2 : 0.25) * row.shore.x, Math.min(38 * row.unit, spacing));
     return own.map(({ step, before, after }, i) => ({
       step,
@@ -122,7 +132,7 @@ function drawMessages(
   { surface, palette }: Marks,
   { links }: Lanes,
   task: TaskReplay,
-  age: number,
+  { age, isDown }: Passage,
   radius: number,
 ): void {
   if (age < MESSAGES.from || age > MESSAGES.from + 1 + MESSAGES.flight) return;
@@ -131,7 +141,8 @@ function drawMessages(
     const delay = sent ? (sent.from - task.startedAt) / (task.endedAt - task.startedAt) : Infinity;
     return (age - MESSAGES.from - delay) / MESSAGES.flight;
   };
-  const dots: Point[] = links.flatMap(({ from, to, route }) =>
+  const working = links.filter(({ from, to }) => !isDown(from) && !isDown(to));
+  const dots: Point[] = working.flatMap(({ from, to, route }) =>
     [findShare(from, to), 1 - findShare(to, from)]
       .filter((share) => share > 0 && share < 1)
       .map((share) => measureRoute(route).pointAt(share)),
@@ -170,6 +181,10 @@ function drawLanes(marks: Marks, row: StageRow, layout: Lanes, { flow }: Pane): 
   marks.word(note, at, { ...strong, size: noteSizeOf(row) });
 }
 
+/** Workers side by side carry on without one of them, but not without all, or without their orchestrator. */
+const isStopped = ({ orchestrator, attempts }: TaskReplay, { isDown }: Passage): boolean =>
+  isDown(orchestrator) || (attempts.length > 0 && attempts.every(({ agent }) => isDown(agent)));
+
 export function layOutFan(team: TaskReplay, row: StageRow): Graph {
   const layout = layOutLanes(team, row);
   const { entry, outlet, lanes, orchestrator, isRouted } = layout;
@@ -193,10 +208,12 @@ export function layOutFan(team: TaskReplay, row: StageRow): Graph {
     legs: LEGS,
     legOf: () => 1,
     drawStill: (marks, pane) => drawLanes(marks, row, layout, pane),
-    drawMoving(marks, pane, task, progress, age) {
+    drawMoving(marks, pane, task, passage) {
+      const { progress } = passage;
+      if (isStopped(task, passage)) return;
       const x = xAt(progress);
-      drawMessages(marks, layout, task, age, Math.max(2.5, 4.5 * unit));
-      if (progress > 1 && x < outlet.x) return drawDealt(marks, row, layout, task, x);
+      drawMessages(marks, layout, task, passage, Math.max(2.5, 4.5 * unit));
+      if (progress > 1 && x < outlet.x) return drawDealt(marks, row, layout, task, x, passage);
       if (progress <= 1 && isRouted) return;
       const states = progress > 1 ? listFinalStates(task) : task.steps.map((): PartState => 'moving');
       const tray = fitTray(states.length, trayWidth * sizeAt(progress));

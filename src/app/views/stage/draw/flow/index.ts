@@ -100,11 +100,9 @@ export function planPane(
   return { ends: layOutEnds(row, branches, { kept, drained }), flow, keptTask, drained };
 }
 
-/** A task of another team does not fit the graph, and one that a crashed agent worked on would pass through it. */
-const fitsTeam = (task: TaskReplay, team: TaskReplay, alive?: Uint8Array): boolean =>
-  task.agents === team.agents &&
-  teamOf(task).links === team.links &&
-  [...task.attempts, ...task.reviews].every(({ agent }) => alive?.[agent] !== 0);
+/** A task of another team does not fit the graph. */
+const fitsTeam = (task: TaskReplay, team: TaskReplay): boolean =>
+  task.agents === team.agents && teamOf(task).links === team.links;
 
 /** The flowing task that reaches an agent in the present beat, if one does. */
 export function findTaskAt({ flowing }: PlannedRow, { flow }: Pane, agent: number): TaskReplay | undefined {
@@ -122,6 +120,7 @@ export function paintFlow(
 ): void {
   if (!flowing) return;
   const { graph, team } = flowing;
+  const isDown = (agent: number): boolean => alive?.[agent] === 0;
   graph.drawStill(marks, pane);
   if (pane.keptTask) for (const end of pane.ends) drawCase(marks, end, pane.keptTask);
   for (const [earlier, task] of (pane.flow?.sample.toReversed() ?? []).entries()) {
@@ -130,7 +129,7 @@ export function paintFlow(
     // The task in front moves first, which frees its place.
     const start = STAGGER * (1 - leg / (graph.legs - 1));
     const progress = leg + ramp(age - leg, start, start + MOVE);
-    if (task && progress > 0 && progress < graph.legs && fitsTeam(task, team, alive))
-      graph.drawMoving(marks, pane, task, progress, age);
+    if (task && progress > 0 && progress < graph.legs && fitsTeam(task, team))
+      graph.drawMoving(marks, pane, task, { progress, age, isDown });
   }
 }

@@ -23,6 +23,16 @@ export interface Pane {
   drained?: Branch;
 }
 
+/** A finished task on its way through the picture. */
+export interface Passage {
+  /** The legs that it has covered. */
+  progress: number;
+  /** The beats since it entered. */
+  age: number;
+  /** Nothing passes through an agent that is down now, although it worked on the task. */
+  isDown: (agent: number) => boolean;
+}
+
 /** A team's still graph, through which tasks flow. */
 export interface Graph extends Pick<Script, 'discs' | 'pills'> {
   outlet: Point;
@@ -32,8 +42,7 @@ export interface Graph extends Pick<Script, 'discs' | 'pills'> {
   legOf(agent: number): number;
   /** Draws the river up to the outlet, the links and their words. */
   drawStill(marks: Marks, pane: Pane): void;
-  /** `progress` counts the legs that a task has covered, and `age` the beats since it entered. */
-  drawMoving(marks: Marks, pane: Pane, task: TaskReplay, progress: number, age: number): void;
+  drawMoving(marks: Marks, pane: Pane, task: TaskReplay, passage: Passage): void;
 }
 
 /** In multiples of a row's unit. */
