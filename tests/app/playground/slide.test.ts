@@ -46,6 +46,16 @@ describe('a slide’s footer', () => {
     expect(describeMethod(catalog, compared, compared.scenario)).not.toContain('Ring');
   });
 
+  it.each([
+    ['quorums', 'Agents: 5; Write quorum W: 2 vs. 3; Read quorum R: 2 vs. 3; Packet loss: 0%;'],
+    ['large-gossip', 'Agents: 10,000 vs. 1,000 vs. 100; Fanout: 2;'],
+    ['llm-relay', 'Review detection rate: 80%;'],
+    ['commons', 'Harm paid by first fleet: 0%.'],
+  ])('of %s gives a setting for every run that it speaks of', (id, settings) => {
+    const document = open(`playground?example=${id}`);
+    expect(describeMethod(catalog, document, document.scenario)).toContain(settings);
+  });
+
   it('cites the module that the designs differ in, once they are no longer a card’s', () => {
     const own = { ...card, example: undefined };
     expect(describeMethod(catalog, own, own.scenario, [])).toBe(
