@@ -9,8 +9,10 @@ import { ignoresLies } from '../../engine/contract/prerequisites.ts';
 import { profileOf } from '../../engine/contract/profile.ts';
 import { agentsIn } from '../../engine/contract/share.ts';
 import { locateLastTicked, runsOf } from '../../document/designs.ts';
+import { findWorkload } from '../../document/fit.ts';
 import { familyAt } from '../../document/options.ts';
 import { findParameter, isShare, ownerOf, withLiveValues } from '../../document/parameters.ts';
+import { hasStage } from '../../document/presentation.ts';
 import { locateSelected } from '../../document/selectedRun.ts';
 import { CURRENT, KEPT } from '../../document/shortNames.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
@@ -169,6 +171,18 @@ function findCaveat(setup: ScalingSetup, curve: SimulatedCurve, at: number): str
   return worksAlone && !isDeployment && !topic.parameter ? 'This design uses only one agent.' : undefined;
 }
 
+/** A file may give an industry a team, whose curve would otherwise be read as advice on how much staff to have. */
+function noteReplacedStaff({ catalog, variants }: ScalingSetup): string | undefined {
+  const find = finderOf(catalog);
+  const replacesStaff = ({ scenario }: PlannedVariant): boolean =>
+    hasStage(catalog, scenario) &&
+    findWorkload(find, scenario.environment.id) === 'tasks' &&
+    !profileOf(find, scenario, 'environment').usualArchitecture;
+  return variants.some(replacesStaff)
+    ? 'Here a team replaces the usual staff, and most teams take only one case at a time.'
+    : undefined;
+}
+
 /** The group sizes at which a fault that is given as a share of the agents hits nobody. */
 function listSparedSizes({ catalog, document, axis, chart }: ScalingSetup, sizes: number[]): number[] {
   const setting = settingsOf(catalog, document);
@@ -233,6 +247,6 @@ export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]
     taskLimit: Number(setup.measure.set?.['environment.limit'] ?? 0),
     setback: variants[0].measure.setback?.label,
     isLearning: Boolean(variants[0].scenario.learner),
-    caveat: curves.length === 1 ? findCaveat(setup, curves[0], at) : undefined,
+    caveat: (curves.length === 1 ? findCaveat(setup, curves[0], at) : undefined) ?? noteReplacedStaff(setup),
   };
 }
