@@ -1,4 +1,5 @@
 import { expect, it } from 'vitest';
+import { withCosts } from '../../src/analysis/studies/scaling/costCurves.ts';
 import { meanAt, simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { trialRunnerFor } from '../../src/node/generate/exampleLists.ts';
@@ -26,3 +27,14 @@ it.each([
     expect(meanAt(curve, 1)! / seconds).toBeCloseTo(1, 1);
   },
 );
+
+it('reads a latency in the second chart as late, and keeps the throughput above it', async () => {
+  const { document: example } = findExample('how-far');
+  const cost = 'environment.sojourn';
+  const document = { ...example, pinned: [], view: { ...example.view, scaling: { cost } } };
+  const setup = await runnerFor(document).setUp(document);
+  const [study] = scalingStudies(setup, [1]);
+  const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
+  expect(withCosts(curve, cost)[0].cost / MEAN).toBeCloseTo(1, 1);
+  expect(meanAt(curve, 1)).toBeCloseTo(10, 0);
+});
