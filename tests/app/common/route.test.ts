@@ -104,6 +104,13 @@ it('leaves the address alone once a reload has begun, and writes it if the page 
   expect(address.hash).toBe('#v1.late');
 });
 
+it.each(['pointerdown', 'keydown'])('writes at once if a %s shows that the user has stayed', (type) => {
+  listeners.beforeunload();
+  listeners[type]?.();
+  replaceHash('v1.stayed');
+  expect(address.hash).toBe('#v1.stayed');
+});
+
 it('navigates as a link does when the browser refuses a new entry', () => {
   vi.spyOn(history, 'pushState').mockImplementationOnce(refuse);
   navigate('lessons');

@@ -34,7 +34,8 @@ const HISTORY_LIMIT = { windowMs: 30_000, burst: 40, intervalMs: 750 };
 
 /**
  * A reload opens the address as it was at its start. If the address changes before the new page arrives, Chromium drops
- * the entry's state, and with it the way to the latest edit. No event says that a page stays after all, hence the limit.
+ * the entry's state, and with it the way to the latest edit. No event says that a page stays after all, so the wait ends
+ * after this time, or when the user goes on working.
  */
 const UNLOAD_WAIT_MS = 5000;
 let unloadBeganAt = -Infinity;
@@ -119,6 +120,8 @@ export function startRouting(): void {
   addEventListener('beforeunload', () => {
     unloadBeganAt = Date.now();
   });
+  for (const type of ['pointerdown', 'keydown'])
+    addEventListener(type, () => (unloadBeganAt = -Infinity), { capture: true });
   readLocation();
 }
 
