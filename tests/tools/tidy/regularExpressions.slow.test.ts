@@ -14,10 +14,8 @@ const runs = ['0', 'a', ' ', '\n', '"', ',', '.', '-', '<', '[', '('].map(
 
 /** Expressions that are exempt because they only see short input, each with a description of that input. */
 const exemptions: Readonly<Record<string, string>> = {
-  [/\.?0+$/.source]: 'a number of five digits',
-  [/\B(?<!\.\d*)(?=(\d{3})+(?!\d))/.source]: 'a number as it is printed',
-  [/\W*\w*$/.source]: 'a text that has been cut short',
-  [/[^*]{1,40}(?=\**\.?$)/.source]: 'the end of a reply',
+  // Linear, but it reads 40 characters ahead at each position, which comes near the limit on a busy machine.
+  [/(?!.{0,40}\banswer(?: is\b|\*{0,2}:))[^*]{1,40}(?=\**\.?$)/.source]: 'the end of a reply',
 };
 
 /** A line that can hold a regular expression: it has two slashes, and is no import or comment. */
@@ -37,6 +35,7 @@ function isSlow(expression: RegExp): boolean {
 it('no regular expression takes quadratic time on a long run of one character', () => {
   const slow: string[] = [];
   const tried = new Set<string>();
+  const unusedExemptions = new Set(Object.keys(exemptions));
   // The evidence code parses the project's own reference cases, not users' files.
   const paths = filesUnder('src').filter((file) => !file.startsWith('src/extras/evidence/'));
   for (const path of filesMatching(paths, TWO_SLASHES))
@@ -45,8 +44,10 @@ it('no regular expression takes quadratic time on a long run of one character', 
       const { pattern, flags } = node.regex;
       if (tried.has(`${pattern}/${flags}`)) return;
       tried.add(`${pattern}/${flags}`);
+      unusedExemptions.delete(pattern);
       if (!Object.hasOwn(exemptions, pattern) && isSlow(new RegExp(pattern, flags)))
         slow.push(formatLocation(path, node));
     });
   expect(slow).toEqual([]);
+  expect([...unusedExemptions], 'exemptions that match no expression').toEqual([]);
 });
