@@ -6,7 +6,15 @@
  * strips, and in each only level with its anchor, or just above or below something that is in its way.
  */
 import { least, range, sort, sum } from 'd3';
-import { clamp, overlaps, padRect, type Point, type Rect, type Size } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  nearestIn,
+  overlaps,
+  padRect,
+  type Point,
+  type Rect,
+  type Size,
+} from '../../drawing/draw/surface.ts';
 import { listStraightLines } from './guides.ts';
 import { type ChartLayout, ghostLayout } from './layout.ts';
 import { createLineTest, distanceToLine, listSpans, type Span } from './lineTest.ts';
@@ -96,11 +104,6 @@ interface Strip extends Size {
   /** What the lines take of it, and the faint ones. Measured on first use, and kept for every order of the labels. */
   spans?: { lines: Span[]; faint: Span[] };
 }
-
-const nearestIn = ({ x, y, width, height }: Rect, point: Point): Point => ({
-  x: clamp(point.x, x, x + width),
-  y: clamp(point.y, y, y + height),
-});
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
 

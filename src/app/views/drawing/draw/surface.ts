@@ -87,6 +87,12 @@ export const clamp = (value: number, min: number, max: number): number => Math.m
 export const contains = (rect: Rect, { x, y }: Point): boolean =>
   x >= rect.x && x <= rect.x + rect.width && y >= rect.y && y <= rect.y + rect.height;
 
+/** The point of a rectangle that is nearest to `point`. */
+export const nearestIn = ({ x, y, width, height }: Rect, point: Point): Point => ({
+  x: clamp(point.x, x, x + width),
+  y: clamp(point.y, y, y + height),
+});
+
 export const padRect = ({ x, y, width, height }: Rect, by: number): Rect => ({
   x: x - by,
   y: y - by,

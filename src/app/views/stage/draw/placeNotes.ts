@@ -4,7 +4,15 @@
  * A `Draft` holds the script, the list of timed marks, while it is being built (see script.ts).
  */
 import { least, range, sort } from 'd3';
-import { clamp, contains, overlaps, padRect, type Point, type Rect } from '../../drawing/draw/surface.ts';
+import {
+  clamp,
+  contains,
+  nearestIn,
+  overlaps,
+  padRect,
+  type Point,
+  type Rect,
+} from '../../drawing/draw/surface.ts';
 import { textWidth } from '../../drawing/draw/text.ts';
 import { measureRoute, type Route } from './routes.ts';
 import { type Draft, type Label, MIXED, type Note, since } from './script.ts';
@@ -82,16 +90,11 @@ export function samplePoints(route: Route): Point[] {
   return range(count + 1).map((i) => pointAt(i / count));
 }
 
-const nearestPoint = ({ x, y, width, height }: Rect, at: Point): Point => ({
-  x: clamp(at.x, x, x + width),
-  y: clamp(at.y, y, y + height),
-});
-
 /** Runs towards `at`, and stops where it enters `subject`. */
 function routeLeader(box: Rect, at: Point, subject: Rect): { leader: Route; length: number } {
-  const start = nearestPoint(padRect(box, 1), at);
+  const start = nearestIn(padRect(box, 1), at);
   const [dx, dy] = [at.x - start.x, at.y - start.y];
-  const edge = nearestPoint(subject, start);
+  const edge = nearestIn(subject, start);
   // The share of the way at which the line is within `subject` on both axes. An axis without movement gives 0.
   const share = Math.max(dx && (edge.x - start.x) / dx, dy && (edge.y - start.y) / dy);
   const leader = [start, { x: start.x + share * dx, y: start.y + share * dy }];
