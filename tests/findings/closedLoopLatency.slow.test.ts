@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { withCosts } from '../../src/analysis/studies/scaling/costCurves.ts';
+import type { ScalingSettings } from '../../src/content/schema/document.ts';
+import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { meanAt, simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { trialRunnerFor } from '../../src/node/generate/exampleLists.ts';
@@ -37,4 +39,40 @@ it('reads a latency in the second chart as late, and keeps the throughput above 
   const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
   expect(withCosts(curve, cost)[0].cost / MEAN).toBeCloseTo(1, 1);
   expect(meanAt(curve, 1)).toBeCloseTo(10, 0);
+});
+
+async function measureWith(
+  change: (scenario: Scenario) => Partial<Scenario>,
+  scaling: ScalingSettings,
+  agents: number,
+): Promise<number | undefined> {
+  const { document: example } = findExample('how-far');
+  const scenario = { ...example.scenario, ...change(example.scenario) };
+  const document = { ...example, scenario, pinned: [], view: { ...example.view, scaling } };
+  const setup = await runnerFor(document).setUp(document);
+  const [study] = scalingStudies(setup, [agents]);
+  const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
+  return meanAt(curve, agents);
+}
+
+const crash = { id: 'crash', law: 'once', atSeconds: 10, lastsSeconds: 0 };
+
+it.each<[string, (scenario: Scenario) => Partial<Scenario>]>([
+  ['a fault', () => ({ faults: [crash] })],
+  ['deploys', ({ architecture }) => ({ architecture: { ...architecture!, deployEverySeconds: 15 } })],
+  ['a spike', ({ environment }) => ({ environment: { ...environment, spikeFactor: 0.01 } })],
+  ['autoscaling', ({ architecture }) => ({ architecture: { ...architecture!, autoscale: true } })],
+])('gives the same throughput with %s, whatever the second chart shows', async (_, change) => {
+  const alone = await measureWith(change, {}, 2);
+  expect(alone).toBeGreaterThan(0);
+  expect(await measureWith(change, { cost: 'environment.sojourn' }, 2)).toBe(alone);
+});
+
+it('does not end a run before its fault, although its only user has had many responses', async () => {
+  const change = ({ environment }: Scenario) => ({
+    environment: { ...environment, users: 1 },
+    faults: [crash],
+  });
+  // The only server is gone for half of the run, and failures come back faster than answers.
+  expect(await measureWith(change, { measure: 'environment.availability' }, 1)).toBeLessThan(50);
 });

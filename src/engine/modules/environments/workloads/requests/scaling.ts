@@ -30,12 +30,18 @@ const workOf = ({ services }: Values): number =>
 const closedRunSeconds = (values: Values): number =>
   CLOSED_RUN_FACTOR * Math.max(workOf(values), values.thinkSeconds / 10);
 
+/** Whether something happens by the clock. Runs of different lengths would then meet different events. */
+const hasTimedEvents = ({ spikeFactor }: Values, { faults = [], architecture }: Scenario): boolean =>
+  spikeFactor !== 1 ||
+  faults.some(({ enabled }) => enabled !== false) ||
+  Boolean(architecture?.deployEverySeconds || architecture?.autoscale);
+
 /**
  * The users of a closed loop start at an empty queue, so a run of a fixed length may end before any response has had
  * the full wait. Whatever is measured over the responses therefore waits until every user has had many.
  */
-function waitForSteadyState(values: Values): Partial<ScalingMeasure> {
-  if (values.arrivals !== 'closed' || values.limit > 0) return {};
+function waitForSteadyState(values: Values, scenario: Scenario): Partial<ScalingMeasure> {
+  if (values.arrivals !== 'closed' || values.limit > 0 || hasTimedEvents(values, scenario)) return {};
   return {
     until: {
       metric: 'environment.per-user',
@@ -155,7 +161,7 @@ function recoveryMeasure(values: Values, { agents, architecture }: Scenario): Sc
 
 export function requestScaling(values: Values, scenario: Scenario): Scaling {
   const isOpen = values.arrivals !== 'closed';
-  const steadyState = waitForSteadyState(values);
+  const steadyState = waitForSteadyState(values, scenario);
   const latency = {
     unit: 's',
     kind: 'time',
