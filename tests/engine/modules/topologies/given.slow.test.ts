@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { edgeCount } from '../../../../src/engine/contract/graph.ts';
+import { edgeCount, IGNORED_IN_GRAPH } from '../../../../src/engine/contract/graph.ts';
 import { readGraph } from '../../../../src/engine/modules/topologies/given.ts';
 import { listEdges, buildGraph, getTopology } from './helpers.ts';
 import { atOnce } from '../../../../src/engine/contract/resumable.ts';
@@ -73,6 +73,25 @@ describe('node-link JSON', () => {
     expect([...(graph.groups ?? [])]).toEqual([0, 1]);
     expect([...(graph.positions ?? [])]).toEqual([0, 0.25, 1, 0.75]);
     expect(graph.warnings?.[0]).toBe('The graph is directed; its edges are treated as undirected.');
+  });
+
+  it.each([
+    ['NetworkX', {}, { weight: 5 }, [IGNORED_IN_GRAPH.weights]],
+    ['D3', {}, { value: 2 }, [IGNORED_IN_GRAPH.weights]],
+    [
+      'graphology',
+      { options: { type: 'directed' } },
+      { attributes: { weight: 2 } },
+      Object.values(IGNORED_IN_GRAPH),
+    ],
+    ['an unweighted graph', { options: { type: 'undirected' } }, { weight: 1 }, []],
+  ])('warns of the directions and weights that it ignores: %s', (_, root, link, warnings) => {
+    const links = [
+      { source: 'a', target: 'b', ...link },
+      { source: 'b', target: 'c' },
+    ];
+    const graph = buildFromText(JSON.stringify({ ...root, nodes: ['a', 'b', 'c'], links }));
+    expect(graph.warnings ?? []).toEqual(warnings);
   });
 
   it('reads graphology keys, and uses indices when nodes have no ids', () => {

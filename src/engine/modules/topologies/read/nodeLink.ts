@@ -30,6 +30,7 @@ export function* readNodeLink(text: string): Resumable<ParsedGraph> {
   if (nodes.length === 0) throw new Error('nodes: found an empty list, expected at least one node');
   const { names, usesIndices } = yield* readNames(nodes);
   const edges = new EdgeList(links.length);
+  let isWeighted = false;
   for (let i = 0; i < links.length; i++) {
     if (isPauseDue(i, ITEMS_PER_YIELD)) yield;
     const link: unknown = links[i];
@@ -40,8 +41,11 @@ export function* readNodeLink(text: string): Resumable<ParsedGraph> {
       resolveEndpoint(link.source, `${path}.source`, names, usesIndices),
       resolveEndpoint(link.target, `${path}.target`, names, usesIndices),
     );
+    isWeighted ||= Number(getAttribute(link, 'weight') ?? getAttribute(link, 'value') ?? 1) !== 1;
   }
-  const warnings = root.directed === true ? [IGNORED_IN_GRAPH.directions] : [];
+  const isDirected = root.directed === true || (isObject(root.options) && root.options.type === 'directed');
+  const warnings = isDirected ? [IGNORED_IN_GRAPH.directions] : [];
+  if (isWeighted) warnings.push(IGNORED_IN_GRAPH.weights);
   return {
     names: names.list,
     edges,
@@ -109,10 +113,10 @@ function resolveEndpoint(value: unknown, path: string, names: NameIndex, usesInd
   throw new Error(`${path}: found ${describeValue(endpoint)}, expected ${expected}`);
 }
 
-/** Reads a property of a node, or of its `attributes` as graphology writes it. */
-function getAttribute(node: unknown, name: string): unknown {
-  if (!isObject(node)) return undefined;
-  return node[name] ?? (isObject(node.attributes) ? node.attributes[name] : undefined);
+/** Reads a property of a node or link, or of its `attributes` as graphology writes it. */
+function getAttribute(item: unknown, name: string): unknown {
+  if (!isObject(item)) return undefined;
+  return item[name] ?? (isObject(item.attributes) ? item.attributes[name] : undefined);
 }
 
 /** The x and y of each node in turn. Null unless every node has both. */
