@@ -56,6 +56,16 @@ describe('a slide’s footer', () => {
     expect(describeMethod(catalog, document, document.scenario)).toContain(settings);
   });
 
+  it('repeats a value that two of three runs share, so that the lists stay in the order of the runs', () => {
+    const quorums = open('playground?example=quorums');
+    const { scenario, pinned } = quorums;
+    const current = { ...scenario, protocol: { ...scenario.protocol, write: 3, read: 1 } };
+    const document = { ...quorums, scenario: current, pinned: [pinned[0], { ...pinned[0], scenario }] };
+    expect(describeMethod(catalog, document, current)).toContain(
+      'Agents: 5; Write quorum W: 3 vs. 3 vs. 2; Read quorum R: 1 vs. 3 vs. 2;',
+    );
+  });
+
   it('cites the module that the designs differ in, once they are no longer a card’s', () => {
     const own = { ...card, example: undefined };
     expect(describeMethod(catalog, own, own.scenario, [])).toBe(
