@@ -5,6 +5,7 @@ import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { toggleOption } from '../../../src/document/comparison.ts';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 
 const catalog = describeCatalog();
@@ -64,6 +65,17 @@ describe('a slide’s footer', () => {
     expect(describeMethod(catalog, document, current)).toContain(
       'Agents: 5; Write quorum W: 3 vs. 3 vs. 2; Read quorum R: 1 vs. 3 vs. 2;',
     );
+  });
+
+  it('gives one value for a setting that all runs share, also before it is changed', () => {
+    const quorums = open('playground?example=quorums');
+    const lossy = ({ scenario }: { scenario: Scenario }) => ({
+      ...scenario,
+      network: { ...scenario.network, loss: 0.1 },
+    });
+    const pinned = quorums.pinned.map((run) => ({ ...run, scenario: lossy(run) }));
+    const document = { ...quorums, scenario: lossy(quorums), pinned };
+    expect(describeMethod(catalog, document, quorums.scenario)).toContain('R: 2 vs. 3; Packet loss: 0%;');
   });
 
   it('cites the module that the designs differ in, once they are no longer a card’s', () => {
