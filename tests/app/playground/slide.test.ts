@@ -67,6 +67,15 @@ describe('a slide’s footer', () => {
     );
   });
 
+  it('holds the place of a run that differs by more than the controls', () => {
+    const quorums = open('playground?example=quorums');
+    const [run] = quorums.pinned;
+    const slower = { ...run, scenario: { ...run.scenario, network: { id: 'constant', meanSeconds: 0.5 } } };
+    expect(describeMethod(catalog, { ...quorums, pinned: [slower, run] }, quorums.scenario)).toContain(
+      'Agents: 5; Write quorum W: 2 vs. – vs. 3;',
+    );
+  });
+
   it('gives one value for a setting that all runs share, also before it is changed', () => {
     const quorums = open('playground?example=quorums');
     const lossy = ({ scenario }: { scenario: Scenario }) => ({
