@@ -76,3 +76,22 @@ it('does not end a run before its fault, although its only user has had many res
   // The only server is gone for half of the run, and failures come back faster than answers.
   expect(await measureWith(change, { measure: 'environment.availability' }, 1)).toBeLessThan(50);
 });
+
+it.each<[string, ScalingSettings]>([
+  ['as the measure', { measure: 'latency' }],
+  ['in the second chart', { cost: 'environment.sojourn' }],
+])('reads the latency of runs with and without a fault by one rule, %s', async (_, scaling) => {
+  const { document: example } = findExample('how-far');
+  const faults = [{ id: 'slow', law: 'once', lastsSeconds: 0, who: 'named', named: '0', times: 2 }];
+  const pinned = [{ ...example.pinned[0], own: ['faults'], scenario: { ...example.scenario, faults } }];
+  const document = { ...example, pinned, view: { ...example.view, scaling } };
+  const setup = await runnerFor(document).setUp(document);
+  const runner = trialRunnerFor(document);
+  const results = await Promise.all(scalingStudies(setup, [1]).map((study) => runner.measure(study)));
+  const [healthy, slow] = simulatedCurves(setup, results).map((curve) =>
+    scaling.cost ? withCosts(curve, scaling.cost)[0].cost : meanAt(curve, 1)!,
+  );
+  expect(setup.variants[1].measure.until).toBeTypeOf(typeof setup.variants[0].measure.until);
+  // In the second chart, both are the mean over the same first 20 s, which is about half of that time.
+  expect(slow / healthy).toBeCloseTo(scaling.cost ? 1 : 2, 0);
+});

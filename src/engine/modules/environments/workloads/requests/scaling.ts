@@ -30,7 +30,7 @@ const workOf = ({ services }: Values): number =>
 const closedRunSeconds = (values: Values): number =>
   CLOSED_RUN_FACTOR * Math.max(workOf(values), values.thinkSeconds / 10);
 
-/** Whether something happens by the clock. Runs of different lengths would then meet different events. */
+/** Whether something happens by the clock, so that a run's length decides what it meets. */
 const hasTimedEvents = ({ spikeFactor }: Values, { faults = [], architecture }: Scenario): boolean =>
   spikeFactor !== 1 ||
   faults.some(({ enabled }) => enabled !== false) ||
@@ -39,9 +39,10 @@ const hasTimedEvents = ({ spikeFactor }: Values, { faults = [], architecture }: 
 /**
  * The users of a closed loop start at an empty queue, so a run of a fixed length may end before any response has had
  * the full wait. Whatever is measured over the responses therefore waits until every user has had many.
+ * A fast service gets there within seconds, which must not end its run before a fault or another timed event.
  */
 function waitForSteadyState(values: Values, scenario: Scenario): Partial<ScalingMeasure> {
-  if (values.arrivals !== 'closed' || values.limit > 0 || hasTimedEvents(values, scenario)) return {};
+  if (values.arrivals !== 'closed' || values.limit > 0) return {};
   return {
     until: {
       metric: 'environment.per-user',
@@ -49,6 +50,7 @@ function waitForSteadyState(values: Values, scenario: Scenario): Partial<Scaling
       direction: 'atLeast',
       value: RESPONSES_PER_USER,
       everySeconds: closedRunSeconds(values) / 10,
+      isAfterDuration: hasTimedEvents(values, scenario),
     },
     missing: 'too few requests are answered',
   };
@@ -58,7 +60,7 @@ function waitForSteadyState(values: Values, scenario: Scenario): Partial<Scaling
  * In a closed loop, the measured throughput. With open arrivals, a search for the highest request rate that
  * still meets the latency limit.
  */
-function throughputMeasure(values: Values): ScalingMeasure {
+function throughputMeasure(values: Values, scenario: Scenario): ScalingMeasure {
   const { arrivals, deadlineSeconds } = values;
   const work = workOf(values);
   const common = {
@@ -70,7 +72,8 @@ function throughputMeasure(values: Values): ScalingMeasure {
   } as const;
   if (arrivals === 'closed') {
     const help = 'Requests served per second for a fixed number of users.';
-    return { ...common, label: 'Throughput', help, until: closedRunSeconds(values) };
+    const isSteady = !hasTimedEvents(values, scenario);
+    return { ...common, label: 'Throughput', help, until: closedRunSeconds(values), isSteady };
   }
   // The default limit is rounded to milliseconds, because it appears in the help text.
   const latencyLimit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
@@ -97,8 +100,8 @@ function throughputMeasure(values: Values): ScalingMeasure {
 }
 
 /** The same search per machine, which shows what a larger pool gains. */
-const perMachineMeasure = (values: Values): ScalingMeasure => ({
-  ...throughputMeasure(values),
+const perMachineMeasure = (values: Values, scenario: Scenario): ScalingMeasure => ({
+  ...throughputMeasure(values, scenario),
   id: 'throughput-per-machine',
   label: 'Capacity per machine',
   isPerAgent: true,
@@ -191,8 +194,8 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
     ],
     measures: [
       ...(isOpen && values.spikeFactor > 1 ? [recoveryMeasure(values, scenario)] : []),
-      throughputMeasure(values),
-      ...(isOpen ? [perMachineMeasure(values)] : []),
+      throughputMeasure(values, scenario),
+      ...(isOpen ? [perMachineMeasure(values, scenario)] : []),
       { id: 'p99', label: 'p99 latency', help, metric: 'environment.p99', ...latency },
       { id: 'latency', label: 'Mean latency', help, metric: 'environment.sojourn', ...latency },
     ],
