@@ -1,5 +1,5 @@
 /** Compares the fault modules with published results on burst loss, percolation, attacks and cascades. */
-import { exp } from '../../../engine/math/index.ts';
+import { exp, pow } from '../../../engine/math/index.ts';
 import { openWorld } from '../../../engine/open.ts';
 import { defaultScenario, runFor, singleUpdate, startWorld } from '../simulation.ts';
 import { meanOf, replicate } from '../summary.ts';
@@ -188,8 +188,8 @@ function measurePercolation(firstSeed: number): Outcome {
  */
 function giantComponentFraction(q: number, d: number): number {
   let u = 0;
-  for (let i = 0; i < 1000; i++) u = 1 - q + q * u ** (d - 1);
-  return q * (1 - u ** d);
+  for (let i = 0; i < 1000; i++) u = 1 - q + q * pow(u, d - 1);
+  return q * (1 - pow(u, d));
 }
 
 /** The fraction of agents that survive the cascade after the best connected agent, or a random one, crashes. */

@@ -1,5 +1,5 @@
 /** Compares simulated mitigations with their closed forms. `remedyCases`, at the end, lists the experiments. */
-import { log } from '../../../engine/math/index.ts';
+import { log, pow } from '../../../engine/math/index.ts';
 import { metricValues } from '../../../engine/kernel/outcome.ts';
 import { layerState } from '../layerState.ts';
 import { runCorruptedStream, type StreamState, openArqStream } from '../cases/streamed.ts';
@@ -162,11 +162,11 @@ function measureReachAfterHealing(seed: number): Outcome {
 }
 
 /** The bit error rate at which 5% of bytes are wrong. */
-const BIT_ERROR_RATE = 1 - 0.95 ** (1 / 8);
+const BIT_ERROR_RATE = 1 - pow(0.95, 1 / 8);
 
 // The closed forms for three ways of voting among copies that are each correct with probability 0.7.
 const bestOfThree = 0.7 * 0.7 * (3 - 2 * 0.7);
-const aheadByThree = 0.7 ** 3 / (0.7 ** 3 + 0.3 ** 3);
+const aheadByThree = pow(0.7, 3) / (pow(0.7, 3) + pow(0.3, 3));
 const correlated = correlatedJury(5, 0.7, 0.3);
 
 export const remedyCases: readonly Experiment[] = [
@@ -239,7 +239,7 @@ export const remedyCases: readonly Experiment[] = [
     { bytes: 8, bitErrors: 0.01 },
     {
       metric: 'P(any of 16 words is wrong after decoding)',
-      expected: 1 - (1 - hammingBlockError(0.01)) ** 16,
+      expected: 1 - pow(1 - hammingBlockError(0.01), 16),
       source: 'Two flipped bits or more of seven: Hamming, Bell System Technical Journal 29(2), 1950',
     },
   ),
@@ -248,7 +248,7 @@ export const remedyCases: readonly Experiment[] = [
     { bytes: 8, bitErrors: 0.01 },
     {
       metric: 'P(any of 16 words has more than one flipped bit)',
-      expected: 1 - (0.99 ** 8 + 8 * 0.01 * 0.99 ** 7) ** 16,
+      expected: 1 - pow(pow(0.99, 8) + 8 * 0.01 * pow(0.99, 7), 16),
       source: 'Binomial distribution of eight bits: Hamming, Bell System Technical Journal 29(2), 1950',
     },
   ),

@@ -1,6 +1,6 @@
 import type { FullName } from '../../../engine/contract/metric.ts';
 import type { JsonObject } from '../../../engine/contract/values.ts';
-import { log } from '../../../engine/math/index.ts';
+import { log, pow } from '../../../engine/math/index.ts';
 import { meanQueueWait } from '../theory/erlang.ts';
 import { CLOSED_LOOP, defaultScenario, readAtVerdict, PARALLEL_STEPS } from '../simulation.ts';
 import type { Outcome, Experiment } from '../types.ts';
@@ -64,7 +64,7 @@ const STEPS = 4;
 /** The probability that an attempt passes its test, whether it is correct or not. */
 const PASS_PROBABILITY =
   STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE) + (1 - STEP_ACCURACY) * (1 - DETECTION_RATE);
-const TASK_SUCCESS = ((STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE)) / PASS_PROBABILITY) ** STEPS;
+const TASK_SUCCESS = pow((STEP_ACCURACY * (1 - FALSE_POSITIVE_RATE)) / PASS_PROBABILITY, STEPS);
 const retryScenario = (seed: number): JsonObject =>
   teamScenario(seed, {
     agents: 1,
@@ -138,8 +138,8 @@ export const turnCases: readonly Experiment[] = [
     id: 'TURN-chain-success',
     scenario: { links: STEPS, step_success: STEP_ACCURACY },
     metric: 'P(correct)',
-    expected: STEP_ACCURACY ** STEPS,
-    tol: proportionTolerance(STEP_ACCURACY ** STEPS, TASKS),
+    expected: pow(STEP_ACCURACY, STEPS),
+    tol: proportionTolerance(pow(STEP_ACCURACY, STEPS), TASKS),
     source: 'p^k',
     run: ({ seed }) =>
       measure(

@@ -1,6 +1,7 @@
 // Client drift: with several local steps per round, each client moves towards its own optimum, and the average of
 // their models no longer converges to the optimum of all data.
 
+import { pow } from '../../../../engine/math/index.ts';
 import type { JsonObject } from '../../../../engine/contract/values.ts';
 import { metricValues } from '../../../../engine/kernel/outcome.ts';
 import { openWorld } from '../../../../engine/open.ts';
@@ -25,7 +26,7 @@ const RATE = 0.1;
  * w = 1 − (1 − ηa)^K, and these moves cancel at x = Σ w b / Σ w.
  */
 function fedAvgFixedPoint(steps: number): number {
-  const weights = CURVATURES.map((a) => 1 - (1 - RATE * a) ** steps);
+  const weights = CURVATURES.map((a) => 1 - pow(1 - RATE * a, steps));
   return (
     weights.reduce((sum, weight, i) => sum + weight * TARGETS[i], 0) /
     weights.reduce((sum, weight) => sum + weight, 0)

@@ -1,6 +1,7 @@
 // Infinitesimal gradient ascent (IGA): each player moves its mixed strategy along the gradient of its payoff.
 // WoLF-IGA ("win or learn fast") takes larger steps while it is losing.
 
+import { pow } from '../../../../engine/math/index.ts';
 import type { JsonObject } from '../../../../engine/contract/values.ts';
 import type { World } from '../../../../engine/kernel/world.ts';
 import type { GradientPlayMemory } from '../../../../engine/modules/learners/games/gradientPlay.ts';
@@ -58,7 +59,7 @@ export const gradientCases: readonly Experiment[] = [
     family: 'games',
     metric:
       'distance of the mixed strategies from equilibrium after 500 steps of gradient play, η = 0.01, from 0.1',
-    expected: 0.1 * (1 + 16 * ETA * ETA) ** 250,
+    expected: 0.1 * pow(1 + 16 * ETA * ETA, 250),
     tol: { type: 'abs', value: 1e-9 },
     kind: 'closed form',
     source:

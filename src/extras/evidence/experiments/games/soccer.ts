@@ -1,3 +1,4 @@
+import { pow } from '../../../../engine/math/index.ts';
 import type { JsonObject } from '../../../../engine/contract/values.ts';
 import type { World } from '../../../../engine/kernel/world.ts';
 import type { SoccerState } from '../../../../engine/modules/environments/games/soccer/index.ts';
@@ -22,7 +23,7 @@ const selfPlay = (id: string, seed: number): JsonObject =>
       id,
       alpha: 1,
       stepSize: 'exponential',
-      stepDecay: 0.01 ** (1 / STEPS),
+      stepDecay: pow(0.01, 1 / STEPS),
       leastStep: 0.001,
       gamma: 0.9,
       epsilon: 0.2,

@@ -1,3 +1,4 @@
+import { pow } from '../../../../engine/math/index.ts';
 import type { JsonObject } from '../../../../engine/contract/values.ts';
 import type { Experiment, Outcome } from '../../types.ts';
 import { averageMetrics, caseDefaults, industryScenario } from './run.ts';
@@ -36,7 +37,7 @@ function measureForecastError(combine: 'precision' | 'equal', seed: number): Out
 /** Information cascades and forecast aggregation, compared with their closed forms. */
 export const analystCases: readonly Experiment[] = [
   ...[0.55, 0.65, 0.8].map((p): Experiment => {
-    const pNoCascade = (p - p * p) ** (CASCADE_ANALYSTS / 2);
+    const pNoCascade = pow(p - p * p, CASCADE_ANALYSTS / 2);
     return {
       ...caseDefaults,
       id: `domains-cascade-wrong-p${Math.round(100 * p)}`,

@@ -1,6 +1,7 @@
 // In the cascade click model, a visitor reads a feed from the top and clicks the first item that attracts them.
 // CascadeUCB1 learns from those clicks which items to show. The parameter `visits` is a rate per second.
 
+import { pow } from '../../../../engine/math/index.ts';
 import type { ModerationState } from '../../../../engine/modules/environments/industries/moderation/state.ts';
 import { layerState } from '../../layerState.ts';
 import { caseDefaults, industryScenario } from './run.ts';
@@ -23,7 +24,7 @@ export const moderationCases: readonly Experiment[] = [
     id: 'domains-cascade-clicks-by-slot',
     scenario: { slots: SLOTS, appeal: ATTRACTION, visits: 200_000 },
     metric: 'share of visits that click at slots 1 to 5 (%)',
-    expected: Array.from({ length: SLOTS }, (_, slot) => 100 * ATTRACTION * (1 - ATTRACTION) ** slot),
+    expected: Array.from({ length: SLOTS }, (_, slot) => 100 * ATTRACTION * pow(1 - ATTRACTION, slot)),
     tol: { type: 'abs', value: 0.4 },
     source: 'Craswell, Zoeter, Taylor & Ramsey, WSDM 2008, cascade model, equation 6: r_i Π_(j<i)(1 − r_j).',
     run: ({ seed }) => {
