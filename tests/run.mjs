@@ -81,7 +81,6 @@ async function select() {
 }
 
 async function listReached() {
-  await import('./helpers/registerTypeScript.mjs');
   const { fitBudget, listChangedFiles, listReachedSpecs, listReachedTests, mapImporters } = await import(
     './tools/selection/changed.ts'
   );
@@ -105,7 +104,6 @@ async function widen() {
   const name = `the last full run (${commit.slice(0, 9)})`;
   try {
     if (!findCommit(commit)) throw new Error('this checkout lacks that commit.');
-    await import('./helpers/registerTypeScript.mjs');
     const { changes, wholeFiles, lines } = (await import('./tools/selection/widening.ts')).findWidening(
       commit,
     );
@@ -173,7 +171,10 @@ async function runFiles(step, job, files) {
 async function runStep(step, sharesCores) {
   let held = '';
   /** @param {string} text */
-  const write = (text) => void (sharesCores ? (held += text) : process.stdout.write(text));
+  const write = (text) => {
+    if (sharesCores) held += text;
+    else process.stdout.write(text);
+  };
   write(`\n── ${step} ${'─'.repeat(60 - step.length)}\n`);
   const start = Date.now();
   const names = selection.filter((name) => stepOf(name) === step);

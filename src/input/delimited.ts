@@ -35,7 +35,7 @@ export function splitRecord(record: string, delimiter: Delimiter): string[] | nu
   const text = delimiter === ' ' ? record.trim().replace(/\s+/g, ' ') : record;
   if (!text.includes('"')) return text.split(delimiter);
   const cells: string[] = [];
-  for (let position = 0; position <= text.length; ) {
+  for (let position = 0; position <= text.length;) {
     let start = position;
     while (text[start] === ' ') start += 1;
     // A cell is its quoted part, if any, and then whatever stands before the next delimiter.

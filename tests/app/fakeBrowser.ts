@@ -47,7 +47,7 @@ class FakeHistory {
   }
 }
 
-/** Requests are not cloned, because Node.js 20 would lose a file's name. Without a service, it never answers. */
+/** Requests are not cloned, because their callbacks hold ports. Without a service, it never answers. */
 function serveInThisThread(service?: object): EventTarget {
   const [page, worker] = [new EventTarget(), new EventTarget()];
   const deliver = (target: EventTarget, data: unknown): void =>

@@ -14,7 +14,7 @@ export default defineConfig({
     ssr: here('kernel.ts'),
     outDir: here('../output/bench'),
     emptyOutDir: true,
-    target: 'node20',
+    target: 'node26',
     minify: false,
     rolldownOptions: { output: nodeOutputOptions },
   },

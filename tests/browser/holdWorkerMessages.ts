@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 /** Holds back what the page sends to its workers, as a busy device does. Returns a function that sends it. */
 export async function holdWorkerMessages(page: Page) {
   const hold = await page.evaluateHandle(() => {
-    // oxlint-disable-next-line typescript/unbound-method -- it is applied to each worker below
     const post = Worker.prototype.postMessage;
     const held: (() => void)[] = [];
     Worker.prototype.postMessage = function (...message: unknown[]) {

@@ -73,7 +73,7 @@ test(`random input does not break the page: seed ${seed}, ${count} steps`, async
   // Shrinking can take many minutes, so the problem is shown first.
   if (found.problems.length > 0) console.log([...found.done.slice(-10), ...found.problems].join('\n'));
   steps = steps.slice(0, found.done.length || count);
-  for (let [tries, part] = [0, steps.length >> 1]; found.problems.length > 0 && part > 0 && tries < TRIES; ) {
+  for (let [tries, part] = [0, steps.length >> 1]; found.problems.length > 0 && part > 0 && tries < TRIES;) {
     let isShorter = false;
     for (let from = 0; from < steps.length && tries < TRIES; tries++) {
       const fewer = steps.toSpliced(from, part);

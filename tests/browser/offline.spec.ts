@@ -110,7 +110,9 @@ for (const keeps of ['nothing', 'anything'] as const) {
       site.release();
       // Now and then a browser looks by itself, before anybody has asked for the new page.
       if (keeps === 'anything') {
-        await page.evaluate(async () => void (await (await navigator.serviceWorker.ready).update()));
+        await page.evaluate(async () => {
+          await (await navigator.serviceWorker.ready).update();
+        });
         await nextReleaseCached(page);
       }
 

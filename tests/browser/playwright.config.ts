@@ -1,10 +1,5 @@
-import { register } from 'node:module';
 import { defineConfig } from '@playwright/test';
 import { chromiumFlags, findChromium } from '../../src/node/tools/chromium.mjs';
-
-// Specs import the engine, whose thousand files would take Playwright's compiler a minute.
-const sources = new URL('../../src/', import.meta.url).href;
-register('../helpers/stripTypes.mjs', import.meta.url, { data: sources });
 
 /** A test's page lives for seconds, too briefly to repay early optimization and frequent garbage collection. */
 const v8Flags = [
@@ -21,6 +16,8 @@ export default defineConfig({
   testMatch: '**/*.spec.ts',
   outputDir: '../output/browser',
   globalSetup: './server.ts',
+  // Specs import the engine, whose thousand files would take Playwright's compiler a minute. Node loads them itself.
+  build: { external: ['**/src/**/*.ts'] },
   fullyParallel: true,
   forbidOnly: Boolean(process.env.CI),
   workers: '100%',

@@ -69,7 +69,7 @@ async function writeBundle(folder: string): Promise<void> {
       ssr: entry,
       outDir: folder,
       emptyOutDir: false,
-      target: 'node20',
+      target: 'node26',
       sourcemap: true,
       rolldownOptions: { output },
     },

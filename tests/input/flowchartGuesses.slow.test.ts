@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
@@ -297,7 +297,7 @@ describe('a loop', () => {
     expect(paths).toEqual(['p a b w k a w k a w k z', 'p a b w k a w k z', 'p a b w k z']);
   });
 
-  it('never stops a run without a warning, in any chart', () => {
+  it('never stops a run without a warning, in any chart', async () => {
     const node = fc.integer({ min: 0, max: 6 });
     const links = fc.array(fc.tuple(node, node, fc.constantFrom('-->', '-.->', '-->|yes|')), {
       minLength: 2,
@@ -314,6 +314,6 @@ describe('a loop', () => {
         expect(canEnd || warned.includes(last), `${text}\n${path}`).toBe(true);
       }
     });
-    fc.assert(stopsOnlyAtEnds, { seed: 1, numRuns: 60 });
+    await fc.assert(stopsOnlyAtEnds, { seed: 1, numRuns: 60 });
   });
 });

@@ -33,7 +33,7 @@ export function usePosition({
   const visit = useStore(routeStore, (route) => route.visit);
   const numbers = steps.map((_, index) => index + 1);
   const pages = tour ? numbers : [...numbers, 'summary' as const];
-  // oxlint-disable-next-line react/exhaustive-deps -- a link resumes once, and does not follow another tab
+  // oxlint-disable-next-line react/exhaustive-deps, react/memo-dependencies -- a link resumes once, and does not follow another tab
   const saved = useMemo(() => findPlace(lesson, currentProgress(progressKey)), [lesson, progressKey, visit]);
   const namedIndex = pages.findIndex((name) => String(name) === page);
   const isNamed = namedIndex >= 0;

@@ -68,7 +68,7 @@ export function useStepAction(
   const performing = useRef(Promise.resolve());
   // A slider stops gliding when a later value replaces its own, or the step is left.
   const gliding = useRef<AbortController>(undefined);
-  // oxlint-disable-next-line react/exhaustive-deps -- it aborts whichever glide is the latest
+  // oxlint-disable-next-line react/exhaustive-effect-dependencies -- the key changes when the step is left
   useEffect(() => () => gliding.current?.abort(), [key]);
 
   const since = useStore(controller.store, (state) =>

@@ -14,7 +14,7 @@ type Attention = Pick<HTMLAttributes<HTMLElement>, 'onPointerEnter' | 'onPointer
 export function useReadyRuns({ ready }: PlaygroundController, slider: SliderOffer | undefined): Attention {
   const path = slider?.path;
   const key = JSON.stringify(slider);
-  // oxlint-disable-next-line react/exhaustive-deps -- the key identifies the slider
+  // oxlint-disable-next-line react/exhaustive-deps, react/exhaustive-effect-dependencies -- the key identifies the slider
   useEffect(() => slider && ready.offer(slider), [ready, key]);
   const hover = useRef<ReturnType<typeof setTimeout>>(undefined);
   if (!path) return {};

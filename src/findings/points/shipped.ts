@@ -8,8 +8,7 @@ type Mishaps = Pick<Sample, 'violated' | 'cutShort' | 'stoppedAt'>;
 
 /** The means are in the order of the study's further metrics. A text says why the point cannot be run. */
 export type PackedPoint =
-  | [outcomes: Sample['outcomes'], means: (number | null)[], mishaps?: Mishaps]
-  | string;
+  [outcomes: Sample['outcomes'], means: (number | null)[], mishaps?: Mishaps] | string;
 
 export interface ShippedCurves {
   /** Each result once, with the keys of the points that have it. A switch often leaves a design unchanged. */

@@ -64,7 +64,7 @@ class StateReader {
     }
     const [, title, id, brace, description] = DECLARATION.exec(line) ?? [];
     if (id === undefined) return false;
-    this.declare(id, title ?? description);
+    this.declareState(id, title ?? description);
     return brace === undefined || this.openLatest();
   }
 
@@ -81,12 +81,12 @@ class StateReader {
 
   private readDescription(line: string): boolean {
     const [, id, description] = DESCRIPTION.exec(line) ?? [];
-    if (id !== undefined && id !== '[*]') this.declare(id, description);
+    if (id !== undefined && id !== '[*]') this.declareState(id, description);
     return id !== undefined;
   }
 
   /** A state's first description is its title. */
-  private declare(id: string, description?: string): void {
+  private declareState(id: string, description?: string): void {
     const label = this.described.has(id) ? undefined : description && toPlainText(description);
     if (label) this.described.add(id);
     this.latest = { id, label };
@@ -106,7 +106,7 @@ class StateReader {
    */
   private mention(state: string, marks: 'entry' | 'exit'): string {
     if (state !== '[*]') {
-      this.declare(state);
+      this.declareState(state);
       return state;
     }
     const parent = this.openStates.at(-1) ?? '';

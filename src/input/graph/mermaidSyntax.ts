@@ -2,15 +2,7 @@
 
 /** What a shape conventionally stands for. A junction only connects arrows. */
 export type NodeShape =
-  | 'box'
-  | 'decision'
-  | 'preparation'
-  | 'terminal'
-  | 'data'
-  | 'store'
-  | 'note'
-  | 'copies'
-  | 'junction';
+  'box' | 'decision' | 'preparation' | 'terminal' | 'data' | 'store' | 'note' | 'copies' | 'junction';
 
 export interface DiagramNode {
   id: string;

@@ -77,7 +77,7 @@ function findFinishers(successors: Successors, skipped: ReadonlySet<Targets>): S
   const finishers = new Set<string>();
   const finishes = (node: string): boolean => finishers.has(node) || !successors.has(node);
   // Repeat until a pass adds no node.
-  for (let known = -1; known < finishers.size; ) {
+  for (let known = -1; known < finishers.size;) {
     known = finishers.size;
     for (const [node, branches] of successors) {
       const open = branches.filter((targets) => !skipped.has(targets));

@@ -1,4 +1,3 @@
-import { freemem } from 'node:os';
 import { getHeapStatistics } from 'node:v8';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { graphSizeOf } from '../../engine/scenario/excess.ts';
@@ -10,9 +9,7 @@ const STATE_SHARE = 0.5;
 
 /** The bytes that each of `threads` simulations may use: Node's heap limit, or their share of free memory. */
 function availableBytes(threads: number): number {
-  // `availableMemory` respects container limits, but Node 20 does not always have it.
-  const free = process.availableMemory?.() ?? freemem();
-  return Math.min(getHeapStatistics().heap_size_limit, free / Math.max(1, threads));
+  return Math.min(getHeapStatistics().heap_size_limit, process.availableMemory() / Math.max(1, threads));
 }
 
 /** Throws a RangeError that names the largest size that fits, if a validated scenario needs too much memory. */

@@ -102,4 +102,4 @@ export const chromiumFlags = [
   '--disable-sync',
 ];
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) console.log(chromiumOrInstall());
+if (import.meta.main) console.log(chromiumOrInstall());

@@ -40,7 +40,7 @@ export default defineConfig(({ mode }) => {
     ssr: { noExternal: true as const, external: Object.keys(manifest.dependencies) },
     build: {
       ssr: true,
-      target: 'node20',
+      target: 'node26',
       minify: false,
       rolldownOptions: {
         input: Object.fromEntries(entries.map((file) => [basename(file, '.ts'), root + file])),

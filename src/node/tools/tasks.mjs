@@ -1,10 +1,8 @@
 /** `npm run generate -- [KIND] …` and `npm run hunt -- KIND …`: starts the script for that kind, with the other arguments. */
 import { spawnSync } from 'node:child_process';
 
-/** Each of these gives the arguments of Node.js for a script. @param {string} name */
+/** The arguments of Node.js for a script that is built first. @param {string} name */
 const bundled = (name) => ['src/node/tools/cli.mjs', name];
-/** @param {string} file */
-const unbundled = (file) => ['--import', './tests/helpers/registerTypeScript.mjs', file];
 
 /** @type {Record<string, Record<string, string[] | undefined>>} */
 const KINDS = {
@@ -12,13 +10,13 @@ const KINDS = {
     curves: bundled('curves'),
     headlines: bundled('headlines'),
     answers: bundled('answers'),
-    screenshot: unbundled('src/node/generate/commands/screenshot.ts'),
+    screenshot: ['src/node/generate/commands/screenshot.ts'],
     reference: ['node_modules/vitest/vitest.mjs', 'run', 'tests/reference', '--update'],
   },
   hunt: {
     swarm: bundled('swarm'),
     fuzz: bundled('fuzz'),
-    tweaks: unbundled('tests/tools/tweaks/run.ts'),
+    tweaks: ['tests/tools/tweaks/run.ts'],
     monkey: ['tests/tools/monkey.mjs'],
     digest: ['tests/tools/digest/run.mjs'],
   },

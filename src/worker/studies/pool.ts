@@ -94,7 +94,7 @@ export class StudyPool {
 
   /** Another study may have crashed a worker, so this one gets a second attempt. A forced stop uses up neither. */
   private async attemptTwice(study: Study, options: RunStudyOptions, count: number): Promise<void> {
-    for (let attemptsLeft = 2; ; ) {
+    for (let attemptsLeft = 2; ;) {
       const { forcedStops } = this;
       try {
         return await this.attempt(study, options, count);

@@ -42,7 +42,9 @@ it('paints once, after the ticks and the renders that they cause', async () => {
 
 it.each([requestTick, requestPaint])('gives a task that asks again the next frame: %#', async (request) => {
   let runs = 0;
-  const task = () => void (++runs < 3 && request(task));
+  const task = () => {
+    if (++runs < 3) request(task);
+  };
   request(task);
   for (const expected of [1, 2, 3]) {
     await showFrame();

@@ -1,5 +1,5 @@
 /** Whatever a chart does not settle is marked, reported, and changed by one click on its node. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { listNodeChoices } from '../../../src/app/playground/editors/scene/store/nodeChoices.ts';
 import type { AssumableField, Workflow } from '../../../src/engine/contract/workflow.ts';
@@ -70,7 +70,7 @@ function listOpenPoints({ links, isDiamond }: Chart, { nodes }: Workflow, name: 
   );
 }
 
-const forEveryChart = (check: (chart: Chart, workflow: Workflow) => void): void =>
+const forEveryChart = (check: (chart: Chart, workflow: Workflow) => void): Promise<void> =>
   fc.assert(
     fc.property(charts, (chart) => check(chart, importWorkflow(chart.text))),
     { seed: 1, numRuns: 150 },

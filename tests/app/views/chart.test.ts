@@ -1,5 +1,5 @@
 import { pairs, range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { sharedExtent } from '../../../src/app/views/charts/draw/axis.ts';
 import { chartTable } from '../../../src/app/views/charts/draw/describe.ts';
@@ -214,12 +214,12 @@ describe('chart', () => {
     expect(rows.at(-1)).toEqual(['Kept (left out)', '', '']);
   });
 
-  it('draws any numbers at finite coordinates', () => {
+  it('draws any numbers at finite coordinates', async () => {
     const property = fc.property(fc.array(fc.double(), { maxLength: 5 }), fc.boolean(), (y, log) => {
       expect(draw([{ ...line(y), low: y, high: y }], { y: { ...axes.y, log } }).paths.length).toBeGreaterThan(
         0,
       );
     });
-    fc.assert(property, { seed: 1, numRuns: 300 });
+    await fc.assert(property, { seed: 1, numRuns: 300 });
   });
 });

@@ -1,5 +1,5 @@
 import { cross } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { chartTable, describeChart } from '../../../src/app/views/charts/draw/describe.ts';
 import { drawChart } from '../../../src/app/views/charts/draw/draw.ts';
@@ -47,7 +47,7 @@ const rising = [10, 30, 50];
 const high = [70, 80, 90];
 
 describe('means on the dots', () => {
-  it('are both written, and no labels overlap', () => {
+  it('are both written, and no labels overlap', async () => {
     const line = fc.array(fc.integer({ min: 0, max: 100 }), { minLength: 3, maxLength: 3 });
     const property = fc.property(line, line, fc.nat(2), (first, second, at) => {
       const written: { text: string; box: Rect }[] = [];
@@ -64,7 +64,7 @@ describe('means on the dots', () => {
       );
       expect(cross(written, written).filter(([a, b]) => a !== b && overlaps(a.box, b.box))).toEqual([]);
     });
-    fc.assert(property, { seed: 1, numRuns: 40 });
+    await fc.assert(property, { seed: 1, numRuns: 40 });
   });
 
   it('point beyond a fixed axis', () => {

@@ -1,6 +1,6 @@
 /** Where a chart puts the labels of its lines. The geometry is checked on the lines' own segments. */
 import { cross, min, pairs, range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { drawChart } from '../../../src/app/views/charts/draw/draw.ts';
 import { drawValueGuides } from '../../../src/app/views/charts/draw/guides.ts';
@@ -67,7 +67,7 @@ describe.each([
   ['a laptop', LAPTOP, 2],
   ['a laptop', LAPTOP, 3],
 ])('on %s (%j), with %d lines', (_, size, count) => {
-  it('each has one label with its name and value, which covers no line and no other label', () => {
+  it('each has one label with its name and value, which covers no line and no other label', async () => {
     const lines = fc.array(bentLine, { minLength: count, maxLength: count });
     const property = fc.property(lines, fc.nat(SIZES.length - 1), (means, at) => {
       const layout = layOut(means, at, size);
@@ -82,7 +82,7 @@ describe.each([
         if (!leader) expect(distances[texts.indexOf(text)]).toBeLessThan(Math.min(...distances) + 5);
       }
     });
-    fc.assert(property, { seed: 1, numRuns: 60 });
+    await fc.assert(property, { seed: 1, numRuns: 60 });
   });
 });
 

@@ -113,10 +113,8 @@ export class PlaygroundDriver extends Driver {
 
   /** The text of the file that a button downloads. */
   async download(button: string): Promise<string> {
-    const [download] = await Promise.all([
-      this.page.waitForEvent('download'),
-      (await reach(this.page, 'button', button)).click(),
-    ]);
+    const control = await reach(this.page, 'button', button);
+    const [download] = await Promise.all([this.page.waitForEvent('download'), control.click()]);
     return readFile(await download.path(), 'utf8');
   }
 }

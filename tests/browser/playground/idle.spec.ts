@@ -5,7 +5,6 @@ import { expect, test } from './fixture.ts';
 /** Marks each call to a worker with its method's name, and each request for an animation frame with "frame". */
 test.beforeEach(({ page }) =>
   page.addInitScript(() => {
-    // oxlint-disable-next-line typescript/unbound-method -- it is applied to each worker below
     const post = Worker.prototype.postMessage;
     Worker.prototype.postMessage = function (message: { path?: string[] }, ...rest: unknown[]) {
       performance.mark(String(message.path));

@@ -17,7 +17,6 @@ declare global {
 /** Makes every canvas remember the boxes of the text on it, including that of the layers copied to it. */
 export function recordCanvasLabels(): void {
   const context = CanvasRenderingContext2D.prototype;
-  // oxlint-disable-next-line typescript/unbound-method -- each is applied to its own context below
   const { clearRect, drawImage, fillText } = context;
   context.clearRect = function (...area) {
     this.canvas.drawnLabels = [];

@@ -165,7 +165,6 @@ test('every kind survives a killed browser, and Download all into a fresh profil
 
 test('a program is offered as a file if only its scenario was refused', async ({ playground: app, page }) => {
   await page.addInitScript(() => {
-    // oxlint-disable-next-line typescript/unbound-method -- it is called on a storage below
     const { setItem } = Storage.prototype;
     Storage.prototype.setItem = function (key, text) {
       if (key.includes('.scenario.')) throw new DOMException('No room.', 'QuotaExceededError');

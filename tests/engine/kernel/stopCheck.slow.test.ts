@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
@@ -33,7 +33,7 @@ function runToVerdict(scenario: Scenario, check: StopCheck, commands: Command[] 
   return { world, tests, outcome: [fingerprint(world), world.handled, chunkEnds] };
 }
 
-it('testing only where the verdict may change stops at the same message', () => {
+it('testing only where the verdict may change stops at the same message', async () => {
   const cases = fc.record({
     seed: fc.nat(1000),
     mode: fc.constantFrom('push', 'pull', 'push-pull'),
@@ -41,7 +41,7 @@ it('testing only where the verdict may change stops at the same message', () => 
     commands: fc.constantFrom([], outage),
     faults: fc.constantFrom([], [{ id: 'crash', wiped: 1, betweenSeconds: 20, lastsSeconds: 1 }]),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(cases, ({ seed, mode, limit, commands, faults }) => {
       const scenario = {
         ...lossyPush,

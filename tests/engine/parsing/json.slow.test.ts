@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { readJson } from '../../../src/engine/parsing/json.ts';
 import { countPauses } from '../../helpers/pauses.ts';
@@ -16,15 +16,15 @@ function expectSameAsNative(text: string): void {
   expect(tryParse(() => atOnce(readJson(text)))).toEqual(tryParse(() => JSON.parse(text)));
 }
 
-it('parses valid JSON like JSON.parse', () => {
-  fc.assert(fc.property(fc.json({ stringUnit: 'binary' }), expectSameAsNative));
+it('parses valid JSON like JSON.parse', async () => {
+  await fc.assert(fc.property(fc.json({ stringUnit: 'binary' }), expectSameAsNative));
   expectSameAsNative(' { "a" : [ ] , "a" : [ -0 , 1e999, { } ] ,\r\n\t"\\u0041\\n" : null } ');
   expectSameAsNative('{"__proto__": {"tasks": 1}, "__proto__": {"tasks": 2}}');
 });
 
-it('rejects exactly the texts that JSON.parse rejects', () => {
+it('rejects exactly the texts that JSON.parse rejects', async () => {
   const replacements = fc.constantFrom('', '"', ',', '}', ']', '\\', '1', ' ', 'e', '\n');
-  fc.assert(
+  await fc.assert(
     fc.property(fc.json(), fc.nat(40), replacements, (json, index, replacement) =>
       expectSameAsNative(json.slice(0, index) + replacement + json.slice(index + 1)),
     ),

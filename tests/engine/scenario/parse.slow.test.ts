@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { catalog } from '../../../src/engine/catalog.ts';
 import { checkValue } from '../../../src/engine/contract/values.ts';
@@ -59,7 +59,7 @@ test('the error for any invalid parameter quotes the value', () => {
   expect(withoutMessage).toEqual([]);
 });
 
-test('arbitrary JSON gives either a valid scenario or a list of problems', () => {
+test('arbitrary JSON gives either a valid scenario or a list of problems', async () => {
   const nearScenario = fc.record(
     {
       version: fc.oneof(fc.constant(1), fc.jsonValue()),
@@ -73,7 +73,7 @@ test('arbitrary JSON gives either a valid scenario or a list of problems', () =>
     },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(nearScenario, fc.jsonValue()), (json) => {
       const parsed = parseScenario(json);
       if (parsed.ok) expect(catalog.protocol.has(parsed.scenario.protocol.id)).toBe(true);

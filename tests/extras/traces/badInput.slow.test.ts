@@ -1,5 +1,5 @@
 import { gzipSync } from 'node:zlib';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import { examples } from '../../../src/content/examples/index.ts';
@@ -108,7 +108,7 @@ it('removes terminal control codes from names', () => {
   expect(readSpans(span('1', 0, 1, { ...agent('a\u001b[2Jb'), ...call() })).names).toEqual(['a [2Jb']);
 });
 
-it('builds consistent steps and views from arbitrary span graphs', () => {
+it('builds consistent steps and views from arbitrary span graphs', async () => {
   const kinds = fc.constantFrom(
     {},
     call(),
@@ -141,7 +141,7 @@ it('builds consistent steps and views from arbitrary span graphs', () => {
       expect(changed.replay.bars.to.every(Number.isFinite)).toBe(true);
     },
   );
-  fc.assert(isConsistent, { seed: 1, numRuns: 300 });
+  await fc.assert(isConsistent, { seed: 1, numRuns: 300 });
 });
 
 it('tells traces from the Playground’s own files', () => {

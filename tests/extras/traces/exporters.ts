@@ -1,7 +1,7 @@
 import { ROOT_CONTEXT, SpanStatusCode, trace } from '@opentelemetry/api';
 import { OTLPTraceExporter as JsonExporter } from '@opentelemetry/exporter-trace-otlp-http';
 import { OTLPTraceExporter as ProtobufExporter } from '@opentelemetry/exporter-trace-otlp-proto';
-import { BasicTracerProvider, BatchSpanProcessor } from '@opentelemetry/sdk-trace-base';
+import { BatchSpanProcessor, TracerProvider } from '@opentelemetry/sdk-trace';
 import { agent, call } from './fixtures.ts';
 
 type ExporterOptions = ConstructorParameters<typeof JsonExporter>[0];
@@ -11,7 +11,7 @@ export function startAgents(address: string, encoding: string, compression = 'no
   // oxlint-disable-next-line typescript/no-unsafe-enum-assignment -- the exporter packages do not export this enum
   const options = { url: new URL('v1/traces', address).href, compression } as ExporterOptions;
   const exporter = encoding === 'json' ? new JsonExporter(options) : new ProtobufExporter(options);
-  const provider = new BasicTracerProvider({ spanProcessors: [new BatchSpanProcessor(exporter)] });
+  const provider = new TracerProvider({ spanProcessors: [new BatchSpanProcessor({ exporter })] });
   const tracer = provider.getTracer('test');
   const root = tracer.startSpan(`Run over ${encoding}`, { startTime: [1_800_000_000, 0] });
   let now = 1_800_000_000;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { starts } from '../../../src/content/yourSystem/starts.ts';
 import { freezeConflicts } from '../../../src/engine/contract/processSteps.ts';
@@ -120,7 +120,7 @@ describe('work that never runs out', () => {
       extraSeconds: fc.constantFrom(0, 0, 0, 2),
     });
     let judged = 0;
-    const property = fc.asyncProperty(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
+    const property = fc.property(fc.array(step, { minLength: 1, maxLength: 3 }), async (steps) => {
       const given = system(10, { steps });
       const { diagnosis } = (await answer(given)).finding;
       if (diagnosis.bend > 60) return;

@@ -148,7 +148,7 @@ async function runCheck(name: string): Promise<number> {
     failures += 1;
     console.log(`\n${name} ${seed}: ${failure}`);
   };
-  for (let from: number | null = first; from !== null && from < end; ) {
+  for (let from: number | null = first; from !== null && from < end;) {
     const hung = await spawnRunner(name, from, report);
     if (hung !== null) report(hung, 'hung or ran out of memory');
     from = hung === null ? null : hung + 1;

@@ -16,7 +16,7 @@ document.addEventListener('securitypolicyviolation', ({ violatedDirective, block
 
 /** @template T @param {string} expected @param {() => T | undefined | false} read @returns {Promise<T>} */
 async function waitUntil(expected, read) {
-  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end; ) {
+  for (const end = Date.now() + TIMEOUT_MS; Date.now() < end;) {
     const value = read();
     if (value) return value;
     if (document.querySelector('[role=alert]')) break;

@@ -14,7 +14,7 @@ export default defineConfig(({ isSsrBuild }) => ({
     outDir: here(isSsrBuild ? '../../output/digest/node' : '../../output/digest/page'),
     emptyOutDir: true,
     chunkSizeWarningLimit: Infinity,
-    target: isSsrBuild ? 'node20' : 'es2022',
+    target: isSsrBuild ? 'node26' : 'es2022',
     modulePreload: { polyfill: false },
     rolldownOptions: {
       // As a second entry, the worker shares the page's copy of the engine.

@@ -18,7 +18,7 @@ const MARGIN = 8000;
 /** Generates rows until their total length reaches `length`. */
 function fillRows(length: number, row: (i: number) => string): string[] {
   const rows: string[] = [];
-  for (let remaining = length - MARGIN; ; ) {
+  for (let remaining = length - MARGIN; ;) {
     const item = row(rows.length);
     remaining -= item.length + 1;
     if (remaining < 0) return rows;

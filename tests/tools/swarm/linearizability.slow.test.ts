@@ -3,7 +3,7 @@ import { openWorld } from '../../../src/engine/open.ts';
 import { checkRegisters } from '../../../src/programs/checks/linearizability/registers.ts';
 import type { RegisterOperation } from '../../../src/programs/checks/linearizability/operation.ts';
 import { registerHistory } from '../../../src/programs/checks/linearizability/recordsHistory.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const write = (value: number, invokedAt: number, respondedAt = Infinity, key = 0): RegisterOperation => ({
   key,
@@ -68,7 +68,7 @@ describe('linearizability of registers', () => {
   it.each([
     ['whose writes may repeat', 2],
     ['whose writes differ', 1000],
-  ])('matches a brute-force search on small histories %s', (_, values) => {
+  ])('matches a brute-force search on small histories %s', async (_, values) => {
     const operation = fc.record({
       key: fc.constant(0),
       write: fc.boolean(),
@@ -77,7 +77,7 @@ describe('linearizability of registers', () => {
       invokedAt: fc.integer({ min: 0, max: 8 }),
       duration: fc.oneof(fc.integer({ min: 1, max: 6 }), fc.constant(Infinity)),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(operation, { maxLength: 6 }), (samples) => {
         const history = samples.map(({ duration, readValue, value, ...rest }, i) => ({
           ...rest,

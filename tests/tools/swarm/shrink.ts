@@ -24,7 +24,7 @@ export function shrink(
 ): Scenario {
   let tries = 0;
   let current = scenario;
-  for (let hasShrunk = true; hasShrunk; ) {
+  for (let hasShrunk = true; hasShrunk;) {
     hasShrunk = false;
     for (const candidate of simplifications(current)) {
       if (++tries > maxTries) return current;

@@ -30,7 +30,7 @@ function findCycleThrough(
 /** The files that lead to a cycle: what remains when those that import nothing are removed, again and again. */
 function listSuspects(imports: ReadonlyMap<string, readonly string[]>): Set<string> {
   const suspects = new Set(imports.keys());
-  for (let before = Infinity; suspects.size < before; ) {
+  for (let before = Infinity; suspects.size < before;) {
     before = suspects.size;
     for (const file of suspects)
       if (!imports.get(file)?.some((to) => suspects.has(to))) suspects.delete(file);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { withValue } from '../../../src/document/parameters.ts';
 import { applySettings, headingOf } from '../../../src/document/presentation.ts';
@@ -132,7 +132,7 @@ describe('choosing a module with a demo', () => {
   });
 });
 
-describe('choosing one module after another', () => {
+describe('choosing one module after another', async () => {
   async function afterChoices(names: readonly string[], from = stateOf()): Promise<PlaygroundState> {
     let state = from;
     for (const name of names) {
@@ -214,7 +214,11 @@ describe('choosing one module after another', () => {
   });
 
   const anyModule = fc.constantFrom(...demoModules.map(({ name }) => name));
-  const pairs = fc.sample(fc.tuple(anyModule, anyModule), { seed: 1, numRuns: 30, unbiased: true });
+  const pairs = await fc.sample<[string, string]>(fc.tuple(anyModule, anyModule), {
+    seed: 1,
+    numRuns: 30,
+    plugins: [fc.unbiased()],
+  });
   it.each(sampled(pairs, String, 3))(
     'has a moving chart and little work after %s and %s',
     async (...names) => {

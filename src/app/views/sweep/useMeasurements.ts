@@ -28,7 +28,7 @@ export function useMeasurements(
   priority: Priority = 'view',
 ): Measuring {
   const request = useMemo(() => resultKey(studies), [studies]);
-  // oxlint-disable-next-line react/exhaustive-deps -- the key identifies the studies
+  // oxlint-disable-next-line react/exhaustive-deps, react/memo-dependencies -- the key identifies the studies
   const parts = useMemo(() => studies.map(splitStudy), [request]);
   const [stoppedRequest, setStoppedRequest] = useState<string | null>(null);
   const isStopped = stoppedRequest === request;

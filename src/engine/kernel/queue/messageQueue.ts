@@ -75,7 +75,7 @@ export class MessageQueue extends EventQueue {
     lost: Uint8Array | undefined,
     isIdeal: boolean,
   ): void {
-    for (let i = 0; i < to.length; ) {
+    for (let i = 0; i < to.length;) {
       message.from = from[i];
       message.to = to[i];
       // `lost[i]` is 0 or 1, and 1 is also the LOST flag.

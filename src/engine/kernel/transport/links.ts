@@ -147,7 +147,7 @@ export class Links {
     const { graph, alive } = this;
     const counts = this.hopsOf(from, 'outgoing');
     const path = [to];
-    for (let agent = to, k = 0; counts[agent] > 1; ) {
+    for (let agent = to, k = 0; counts[agent] > 1;) {
       const relay = neighbour(graph, agent, k++);
       if (counts[relay] !== counts[agent] - 1 || !alive[relay] || this.blocked(relay, agent)) continue;
       path.push(relay);

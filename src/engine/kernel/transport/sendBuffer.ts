@@ -76,7 +76,7 @@ export class SendBuffer {
     const { queue } = this.core;
     const { sequence } = queue;
     const content = queue.reserveMessages(count, meta, value, bytes, payload);
-    for (let copied = 0; copied < count; ) {
+    for (let copied = 0; copied < count;) {
       let index = this.count;
       for (; copied < count && index < STAGED_CAPACITY; copied++, index++) {
         senders[index] = from[copied];

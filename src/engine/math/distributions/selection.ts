@@ -99,7 +99,7 @@ function sampleByShuffle(source: RandomSource, n: number, k: number): Int32Array
 /** Redraws duplicates. Since k ≤ n/4, a draw is a duplicate with probability at most 1/4. */
 function sampleByScan(source: RandomSource, n: number, k: number): Int32Array {
   const chosen = new Int32Array(k);
-  for (let count = 0; count < k; ) {
+  for (let count = 0; count < k;) {
     const candidate = source.below(n);
     let i = 0;
     while (i < count && chosen[i] !== candidate) i++;
@@ -115,7 +115,7 @@ function sampleByHash(source: RandomSource, n: number, k: number): Int32Array {
   const table = new Int32Array(1 << bits).fill(EMPTY);
   const mask = table.length - 1;
   const chosen = new Int32Array(k);
-  for (let count = 0; count < k; ) {
+  for (let count = 0; count < k;) {
     const candidate = source.below(n);
     let slot = Math.imul(candidate, FIBONACCI_HASH) >>> (32 - bits);
     while (table[slot] !== EMPTY && table[slot] !== candidate) slot = (slot + 1) & mask;

@@ -43,8 +43,7 @@ export interface ReplicatorSpec {
 
 /** What a value decomposition network (VDN) learns: the closest sum of one value per agent to the joint payoffs. */
 type AdditiveSpec =
-  | { kind: 'additive fit' | 'additive choice'; payoffs: Matrix }
-  | { kind: 'two-step choice' };
+  { kind: 'additive fit' | 'additive choice'; payoffs: Matrix } | { kind: 'two-step choice' };
 
 type GameSpec = ConvergenceSpec | ReplicatorSpec | AdditiveSpec;
 

@@ -124,7 +124,7 @@ function evaluateMatch(
   const results: GameResults = { won: 0, lost: 0, drawn: 0 };
   let distribution = new Float64Array(STATE_COUNT);
   for (const ball of [0, 1] as const) distribution[encodeState(kickOff(ball), CHALLENGER)] += 0.5;
-  for (let undecided = 1; undecided > 1e-9; ) {
+  for (let undecided = 1; undecided > 1e-9;) {
     const nextDistribution = new Float64Array(STATE_COUNT);
     undecided = 0;
     for (let state = 0; state < STATE_COUNT; state++) {

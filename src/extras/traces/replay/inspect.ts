@@ -12,9 +12,7 @@ import { handoffLabel } from './recording.ts';
 import { readableText } from './text.ts';
 
 export type TraceTarget =
-  | InspectTarget
-  | { kind: 'edge'; from: number; to: number }
-  | { kind: 'span'; span: number };
+  InspectTarget | { kind: 'edge'; from: number; to: number } | { kind: 'span'; span: number };
 
 export interface TraceInspection {
   title: string;

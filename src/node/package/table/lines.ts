@@ -88,7 +88,7 @@ export function* encodeLines(lines: Iterable<string>): Generator<Uint8Array> {
 export function writeLines(file: number, lines: Iterable<string>, start = 0): number {
   let position = start;
   for (const bytes of encodeLines(lines)) {
-    for (let done = 0; done < bytes.length; )
+    for (let done = 0; done < bytes.length;)
       done += writeSync(file, bytes, done, bytes.length - done, position + done);
     position += bytes.length;
   }

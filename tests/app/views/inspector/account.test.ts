@@ -7,6 +7,7 @@ import { accountOfAgent } from '../../../../src/app/views/inspector/store/accoun
 import { HeldRecord, HOLD_MS } from '../../../../src/app/views/inspector/store/heldRecord.ts';
 import type { AgentInside, Part } from '../../../../src/engine/contract/inside.ts';
 
+// oxlint-disable-next-line typescript/no-unsafe-class-instance-assignment -- only the names are read
 const data = { agentName: (agent: number) => `Agent ${agent}` } as RunData;
 const guess = (label: string, more?: Partial<Part>): Part => ({
   label,

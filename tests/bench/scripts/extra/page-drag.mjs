@@ -52,7 +52,7 @@ function watchAnswer({ type, selector, stableMs, timeoutMs }) {
       addEventListener(type, resolve, { capture: true, once: true }),
     );
     const latency = { point: 0, provisional: 0, whole: 0 };
-    for (let last = before; performance.now() - timeStamp < timeoutMs; ) {
+    for (let last = before; performance.now() - timeStamp < timeoutMs;) {
       await new Promise(requestAnimationFrame);
       const shown = read();
       await new Promise((resolve) => setTimeout(resolve));

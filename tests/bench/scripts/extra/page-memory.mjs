@@ -14,7 +14,7 @@ if (!(seconds > 0 && Number.isFinite(seconds)))
 /** Runs in the page. @param {HTMLInputElement} timeline @param {number} count */
 async function awaitReplays(timeline, count) {
   const deadline = performance.now() + 30_000 * count;
-  for (let seen = 0; seen < count; ) {
+  for (let seen = 0; seen < count;) {
     const before = timeline.valueAsNumber;
     await new Promise((resolve) => setTimeout(resolve, 50));
     if (timeline.valueAsNumber < before) seen += 1;

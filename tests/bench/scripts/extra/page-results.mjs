@@ -3,10 +3,8 @@
  * MURMURATION_LESSONS chooses among the lessons, by ids with commas between.
  */
 import { readFileSync } from 'node:fs';
-import '../../../helpers/registerTypeScript.mjs';
+import { builtInLessons } from '../../../../src/teaching/lessons/library/index.ts';
 import { newPage, printRow, withBrowser } from '../../browser/harness.mjs';
-
-const { builtInLessons } = await import('../../../../src/teaching/lessons/library/index.ts');
 
 const STUDENTS = 300;
 const chosen = process.env.MURMURATION_LESSONS?.split(',');

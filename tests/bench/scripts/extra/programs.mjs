@@ -4,16 +4,15 @@ import { pathToFileURL } from 'node:url';
 import { deflateRawSync } from 'node:zlib';
 import { median } from 'd3';
 import { built } from '../../../../src/node/tools/cli.mjs';
-import '../../../helpers/registerTypeScript.mjs';
+import { flooding } from '../../../../src/programs/sources/dissemination.ts';
+import { paxos } from '../../../../src/programs/sources/consensus.ts';
+import { forgetfulPaxos } from '../../../../src/programs/sources/exercises.ts';
 import { framesPerSecond, NETWORK_CANVAS, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const TRIALS = 3;
 const WARM_UP_MS = 6000;
 
 const { check, run } = await import(pathToFileURL(join(await built(), 'index.js')).href);
-const { flooding } = await import('../../../../src/programs/sources/dissemination.ts');
-const { paxos } = await import('../../../../src/programs/sources/consensus.ts');
-const { forgetfulPaxos } = await import('../../../../src/programs/sources/exercises.ts');
 
 /** A new update floods a small world of degree 6 about every second. @param {number} agents @param {object} protocol */
 const floodingScenario = (agents, protocol = { id: 'custom', source: flooding }) => ({

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { COMMAND, MESSAGE, PAYLOAD, ROUND, TIMER } from '../../../../src/engine/kernel/queue/events.ts';
 import { Chance } from '../../../../src/engine/math/chance.ts';
@@ -26,7 +26,7 @@ test('orders events by time, then by type: messages, timers, rounds, commands', 
   expect(drain(queue).map(([, value]) => value)).toEqual([0, 1, 2, 3, 4]);
 });
 
-test('matches a sorted list for any sequence of pushes and takes', () => {
+test('matches a sorted list for any sequence of pushes and takes', async () => {
   const step = fc.record({
     take: fc.integer({ min: 0, max: 6 }),
     delays: fc.array(fc.oneof(fc.constant(0), fc.constant(1), fc.double({ min: 0, max: 1e6, noNaN: true })), {
@@ -34,7 +34,7 @@ test('matches a sorted list for any sequence of pushes and takes', () => {
     }),
     lane: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(step, { maxLength: 40 }), (steps) => {
       const queue = new EventQueue();
       const model: { time: number; serial: number }[] = [];

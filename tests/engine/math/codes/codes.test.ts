@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
 import { decodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
@@ -61,17 +61,17 @@ const withErrors = (codeword: Uint8Array, errors: readonly (readonly [number, nu
 };
 
 describe('Reed–Solomon codes', () => {
-  it('correct up to half as many byte errors as there are parity bytes, at any positions', () => {
+  it('correct up to half as many byte errors as there are parity bytes, at any positions', async () => {
     const correctsErrors = fc.property(corruptedMessage(0), ({ checks, data, errors }) => {
       const codeword = encodeReedSolomon(data, checks);
       const received = withErrors(codeword, errors);
       expect(decodeReedSolomon(received, checks)).toBe(errors.length);
       expect(received).toEqual(codeword);
     });
-    fc.assert(correctsErrors, { seed: 1, numRuns: 60 });
+    await fc.assert(correctsErrors, { seed: 1, numRuns: 60 });
   });
 
-  it('detect one more error if the parity length is odd, and otherwise may decode to another valid codeword', () => {
+  it('detect one more error if the parity length is odd, and otherwise may decode to another valid codeword', async () => {
     const handlesExcessError = fc.property(corruptedMessage(1), ({ checks, data, errors }) => {
       const codeword = encodeReedSolomon(data, checks);
       const corrupted = withErrors(codeword, errors);
@@ -83,7 +83,7 @@ describe('Reed–Solomon codes', () => {
       );
       expect(received).not.toEqual(codeword);
     });
-    fc.assert(handlesExcessError, { seed: 1, numRuns: 60 });
+    await fc.assert(handlesExcessError, { seed: 1, numRuns: 60 });
   });
 
   it('reject codewords longer than 255 bytes', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { symbolBlocks, decodeLt, robustSoliton } from '../../../../src/engine/math/codes/lt.ts';
 import { encodeLt } from '../../../helpers/encoders.ts';
@@ -26,7 +26,7 @@ describe('the robust soliton distribution', () => {
 const block = fc.uint8Array({ minLength: 3, maxLength: 3 });
 
 describe('LT codes', () => {
-  it('either recover the data exactly or report that there are too few symbols', () => {
+  it('either recover the data exactly or report that there are too few symbols', async () => {
     let successes = 0;
     const decodesOrFails = fc.property(
       fc.array(block, { minLength: 1, maxLength: 40 }),
@@ -41,7 +41,7 @@ describe('LT codes', () => {
         expect(decoded).toEqual(blocks);
       },
     );
-    fc.assert(decodesOrFails, { seed: 1, numRuns: 300 });
+    await fc.assert(decodesOrFails, { seed: 1, numRuns: 300 });
     expect(successes).toBeGreaterThan(50);
   });
 

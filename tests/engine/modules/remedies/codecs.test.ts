@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { decodeHamming } from '../../../../src/engine/math/codes/hamming.ts';
 import { decodeReedSolomon } from '../../../../src/engine/math/codes/reedSolomon.ts';
@@ -23,7 +23,7 @@ const toOutcome = (isDetected: boolean, isIntact: boolean): DecodeOutcome =>
   isDetected ? 'detected' : isIntact ? 'corrected' : 'miscorrected';
 
 describe('decoding the error pattern alone gives the same outcome as decoding real data with', () => {
-  it.each([false, true])('a Hamming code, extended: %s', (isExtended) => {
+  it.each([false, true])('a Hamming code, extended: %s', async (isExtended) => {
     const codec = createHammingCodec(isExtended);
     const bits = isExtended ? 8 : 7;
     const agrees = fc.property(corruptedMessage(codec.encodedBytes, 4), ({ data, flipped }) => {
@@ -39,10 +39,10 @@ describe('decoding the error pattern alone gives the same outcome as decoding re
       );
       expect(codec.decode(data.length, Int32Array.from(flipped))).toBe(expected);
     });
-    fc.assert(agrees, { seed: 1, numRuns: 200 });
+    await fc.assert(agrees, { seed: 1, numRuns: 200 });
   });
 
-  it('a Reed–Solomon code', () => {
+  it('a Reed–Solomon code', async () => {
     const [bytes, parityBytes] = [10, 2];
     const codec = createReedSolomonCodec(bytes, parityBytes);
     const agrees = fc.property(corruptedMessage(codec.encodedBytes, 5), ({ data, flipped }) => {
@@ -59,6 +59,6 @@ describe('decoding the error pattern alone gives the same outcome as decoding re
       );
       expect(codec.decode(data.length, Int32Array.from(flipped))).toBe(expected);
     });
-    fc.assert(agrees, { seed: 1, numRuns: 200 });
+    await fc.assert(agrees, { seed: 1, numRuns: 200 });
   });
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { degree, neighbour } from '../../../../src/engine/contract/graph.ts';
 import { metricValues } from '../../../../src/engine/kernel/outcome.ts';
@@ -30,12 +30,12 @@ function broadcast(crashed: readonly number[], remedies: object[]) {
 const healing = [{ id: 'heal', noticeSeconds: 0 }];
 
 describe('a self-healing topology', () => {
-  it('keeps the survivors connected after any set of crashes', () => {
+  it('keeps the survivors connected after any set of crashes', async () => {
     const crashSets = fc.uniqueArray(fc.nat(AGENTS - 2), { minLength: 1, maxLength: 30 });
     const staysConnected = fc.property(crashSets, (crashed) => {
       expect(broadcast(crashed, healing).reached).toBe(AGENTS - crashed.length);
     });
-    fc.assert(staysConnected, { seed: 1, numRuns: 60 });
+    await fc.assert(staysConnected, { seed: 1, numRuns: 60 });
   });
 
   it('adds links around crashed hubs, and none without crashes', () => {
@@ -49,7 +49,7 @@ describe('a self-healing topology', () => {
 
   it.each([1, 2, 3, 4])(
     'joins exactly those survivors of a tree whom searches of %i hops connect',
-    (searchHops) => {
+    async (searchHops) => {
       const crashSets = fc.uniqueArray(fc.nat(AGENTS - 2), { minLength: 1, maxLength: 30 });
       const reachesThoseFound = fc.property(crashSets, (crashed) => {
         const { reached, origin, graph } = broadcast(crashed, [{ ...healing[0], searchHops }]);
@@ -65,7 +65,7 @@ describe('a self-healing topology', () => {
         }
         expect(reached).toBe(found.size);
       });
-      fc.assert(reachesThoseFound, { seed: 1, numRuns: 20 });
+      await fc.assert(reachesThoseFound, { seed: 1, numRuns: 20 });
     },
   );
 

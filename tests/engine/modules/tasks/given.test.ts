@@ -1,5 +1,5 @@
 import { openWorld } from '../../../../src/engine/open.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { verdictOf } from '../../../../src/engine/kernel/outcome.ts';
 import { parseScenario } from '../../../../src/engine/scenario/parse.ts';
@@ -26,12 +26,12 @@ describe('tasks in a file', () => {
   ])('%s is rejected with the location of the error', (text, message) => {
     expect(() => atOnce(readTaskList(text))).toThrow(message);
   });
-  it('are either sorted or rejected with a RangeError, for arbitrary dependencies', () => {
+  it('are either sorted or rejected with a RangeError, for arbitrary dependencies', async () => {
     const step = fc.record({
       needs: fc.array(fc.integer({ min: -1, max: 6 }), { maxLength: 4 }),
       work: fc.oneof(fc.double(), fc.constant(1)),
     });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(step, { maxLength: 6 }), (steps) => {
         let tasks: WrittenTask[] = [];
         try {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { EdgeList, fromEdges } from '../../../../src/engine/modules/topologies/build/edges.ts';
 import { EdgeSet } from '../../../../src/engine/modules/topologies/build/edgeSet.ts';
@@ -15,8 +15,8 @@ describe('fromEdges', () => {
     expect(edgeCount(graph)).toBe(3);
   });
 
-  it('contains exactly the given edges, in both directions', () => {
-    fc.assert(
+  it('contains exactly the given edges, in both directions', async () => {
+    await fc.assert(
       fc.property(edgeLists, (input) => {
         const edges = new EdgeList(1);
         for (const [a, b] of input) edges.push(a, b);
@@ -45,9 +45,9 @@ describe('fromEdges', () => {
 });
 
 describe('EdgeSet', () => {
-  it('matches a Set of strings under any sequence of insertions and lookups', () => {
+  it('matches a Set of strings under any sequence of insertions and lookups', async () => {
     const operations = fc.array(fc.tuple(fc.boolean(), fc.nat(20), fc.nat(20)), { maxLength: 400 });
-    fc.assert(
+    await fc.assert(
       fc.property(operations, (input) => {
         const set = new EdgeSet(1);
         const model = new Set<string>();

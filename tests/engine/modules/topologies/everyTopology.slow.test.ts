@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Param, Value } from '../../../../src/engine/contract/params.ts';
 import { Chance } from '../../../../src/engine/math/chance.ts';
@@ -64,8 +64,8 @@ describe.each([...topologies.keys()])('%s', (id) => {
     values: arbitraryValues(entry),
   });
 
-  it('builds a simple graph of the declared size for any parameters', () => {
-    fc.assert(
+  it('builds a simple graph of the declared size for any parameters', async () => {
+    await fc.assert(
       fc.property(setting, ({ n, seed, values }) => {
         const graph = atOnce(entry.build(n, values, new Chance(seed, 'topology')));
         expect(graph.n).toBe(entry.size ? entry.size(n, values) : n);
@@ -79,8 +79,8 @@ describe.each([...topologies.keys()])('%s', (id) => {
     );
   });
 
-  it('has an idempotent size adjustment', () => {
-    fc.assert(
+  it('has an idempotent size adjustment', async () => {
+    await fc.assert(
       fc.property(setting, ({ n, values }) => {
         const size = entry.size ? entry.size(n, values) : n;
         expect(entry.size ? entry.size(size, values) : size).toBe(size);
@@ -89,8 +89,8 @@ describe.each([...topologies.keys()])('%s', (id) => {
     );
   });
 
-  it('is deterministic for a given seed', () => {
-    fc.assert(
+  it('is deterministic for a given seed', async () => {
+    await fc.assert(
       fc.property(setting, ({ n, seed, values }) => {
         const first = atOnce(entry.build(n, values, new Chance(seed, 'topology')));
         const second = atOnce(entry.build(n, values, new Chance(seed, 'topology')));

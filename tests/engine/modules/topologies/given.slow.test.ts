@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { edgeCount, IGNORED_IN_GRAPH } from '../../../../src/engine/contract/graph.ts';
 import { readGraph } from '../../../../src/engine/modules/topologies/given.ts';
@@ -137,8 +137,8 @@ describe('the graph parameter', () => {
     expect([graph.n, edgeCount(graph)]).toEqual([34, 78]);
   });
 
-  it('parses any text or rejects it with a readable error', () => {
-    fc.assert(
+  it('parses any text or rejects it with a readable error', async () => {
+    await fc.assert(
       fc.property(fc.string({ maxLength: 80, unit: 'binary' }), (text) => {
         const error = validate(text);
         if (error === null) expect(atOnce(readGraph(text)).names.length).toBeGreaterThan(0);

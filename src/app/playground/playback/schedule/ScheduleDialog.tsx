@@ -29,7 +29,9 @@ function Row({ item, repeats, isChosen, onRemove }: RowProps): ReactNode {
   const { label, time, end, fault } = item;
   const others = describeOtherTargets(usePlayground('runs'), useRunLabels(), item.commands.at(0));
   // The row gets the focus, not its field, which would open a phone's keyboard over the Delete button.
-  useEffect(() => void (isChosen && row.current?.focus()), [isChosen]);
+  useEffect(() => {
+    if (isChosen) row.current?.focus();
+  }, [isChosen]);
   return (
     <tr ref={row} tabIndex={isChosen ? -1 : undefined} aria-current={isChosen || undefined}>
       <th scope="row">

@@ -24,7 +24,7 @@ export async function waitUntil(
   sources: readonly Subscribe[],
   signal: AbortSignal,
 ): Promise<void> {
-  for (let wasReady = false; ; ) {
+  for (let wasReady = false; ;) {
     signal.throwIfAborted();
     const isReadyNow = isReady();
     if (isReadyNow && wasReady) return;

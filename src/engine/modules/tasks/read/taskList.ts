@@ -37,7 +37,7 @@ export function* readTaskList(text: string): Resumable<WrittenTask[]> {
   try {
     json = yield* readJson(text);
   } catch (error) {
-    throw new RangeError(`tasks: no JSON: ${errorText(error)}`);
+    throw new RangeError(`tasks: no JSON: ${errorText(error)}`, { cause: error });
   }
   const list = (json as { tasks?: unknown } | null)?.tasks;
   if (!Array.isArray(list))

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { deviation, mean, range } from 'd3';
 import { atOnce } from '../../../../../src/engine/contract/resumable.ts';
 import {
@@ -157,8 +157,8 @@ it('recovers two planes from features that need pivoting', () => {
   expectClose(weights, [2, 3, 4, 5, -1, 7]);
 });
 
-it('selects as sorting does, and cuts a numeric target into fifths', () => {
-  fc.assert(
+it('selects as sorting does, and cuts a numeric target into fifths', async () => {
+  await fc.assert(
     fc.property(fc.array(fc.nat(9), { minLength: 1 }), (numbers) => {
       expect(numbers.map((_, rank) => atOnce(quickselect(Float64Array.from(numbers), rank)))).toEqual(
         numbers.toSorted((a, b) => a - b),

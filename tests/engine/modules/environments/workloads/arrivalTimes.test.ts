@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
 import {
   type ArrivalTimes,
@@ -26,8 +26,8 @@ const arbitrarySteps = fc.array(
   }),
 );
 
-it('the arrival log and the table agree, including repeated arrivals and later updates', () => {
-  fc.assert(
+it('the arrival log and the table agree, including repeated arrivals and later updates', async () => {
+  await fc.assert(
     fc.property(arbitrarySteps, (steps) => {
       const [table, log, bulkLog] = [true, false, false].map(createState);
       for (const [now, { agents, update }] of steps.entries()) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { bindTraining } from '../../../../../src/engine/kernel/host/bindTraining.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
@@ -104,13 +104,13 @@ test('gossip learning runs over every protocol that can share', () => {
   }
 });
 
-test('every rule returns a unanimous model, and all but Krum ignore the order of models', () => {
+test('every rule returns a unanimous model, and all but Krum ignore the order of models', async () => {
   const vectors = fc.array(
     fc.array(fc.double({ min: -100, max: 100, noNaN: true }), { minLength: 3, maxLength: 3 }),
     { minLength: 5, maxLength: 9 },
   );
   for (const rule of aggregationRules)
-    fc.assert(
+    await fc.assert(
       fc.property(vectors, (models) => {
         const typed = models.map((model) => Float64Array.from(model));
         const forward = new Float64Array(3);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../../src/engine/contract/command.ts';
 import { degree, neighbour } from '../../../../../src/engine/contract/graph.ts';
@@ -62,8 +62,8 @@ describe('push-sum', () => {
     expect(protocolVerdict(world)?.state).toBe('converged');
   });
 
-  it('accounts for all mass under loss, duplication, partitions and wiped disks', () => {
-    fc.assert(
+  it('accounts for all mass under loss, duplication, partitions and wiped disks', async () => {
+    await fc.assert(
       fc.property(arbitraryFaults, fc.constantFrom('rounds', 'poisson'), (faults, timing) => {
         const world = openFaultyWorld({ ...protocol, timing }, faults);
         world.advance(40);
@@ -116,8 +116,8 @@ describe('pairwise averaging', () => {
     expect(sumOf(state.x)).toBeCloseTo(435, 2);
   });
 
-  it('accounts for interrupted exchanges under all faults', () => {
-    fc.assert(
+  it('accounts for interrupted exchanges under all faults', async () => {
+    await fc.assert(
       fc.property(
         arbitraryFaults,
         fc.constantFrom('ticks', 'poisson'),
@@ -195,8 +195,8 @@ describe('linear consensus', () => {
     },
   );
 
-  it('keeps its sum and range invariants under all faults', () => {
-    fc.assert(
+  it('keeps its sum and range invariants under all faults', async () => {
+    await fc.assert(
       fc.property(arbitraryFaults, (faults) => {
         const world = openFaultyWorld({ ...protocol }, faults);
         world.advance(40);

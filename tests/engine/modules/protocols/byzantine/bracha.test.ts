@@ -7,7 +7,7 @@ import {
 import { maxFaulty } from '../../../../../src/engine/modules/protocols/byzantine/shared/quorums.ts';
 import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
 import { worldWith } from '../helpers.ts';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 /**
  * Lets the workload's first item finish, makes the first agents Byzantine, then broadcasts a second item from
@@ -56,8 +56,8 @@ describe('reliable broadcast', () => {
     }
   });
 
-  it('with f Byzantine agents, all honest agents deliver the same value or none does', () => {
-    fc.assert(
+  it('with f Byzantine agents, all honest agents deliver the same value or none does', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 4, max: 13 }),
         fc.constantFrom(EQUIVOCATING, LYING, SILENT),
@@ -73,8 +73,8 @@ describe('reliable broadcast', () => {
     );
   });
 
-  it('delivers an honest origin’s value despite f Byzantine agents', () => {
-    fc.assert(
+  it('delivers an honest origin’s value despite f Byzantine agents', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 4, max: 13 }),
         fc.constantFrom(EQUIVOCATING, LYING, SILENT),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { TreeState } from '../../../../../src/engine/modules/protocols/dissemination/spanningTree/state.ts';
 import { layerState } from '../../../../../src/extras/evidence/layerState.ts';
@@ -7,8 +7,8 @@ import { runUntilFullCoverage, worldWith } from '../helpers.ts';
 const regularGraph = { id: 'random-regular', degree: 6 };
 
 describe('the spanning tree', () => {
-  it('connects every agent to root 0 without a cycle', () => {
-    fc.assert(
+  it('connects every agent to root 0 without a cycle', async () => {
+    await fc.assert(
       fc.property(fc.nat(500), fc.integer({ min: 2, max: 50 }), (seed, agents) => {
         const world = worldWith(
           { id: 'spanning-tree' },

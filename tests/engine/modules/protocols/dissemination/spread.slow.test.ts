@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import type { Choice } from '../../../../../src/engine/contract/scenario.ts';
 import type { GossipState } from '../../../../../src/engine/modules/protocols/dissemination/gossip/state.ts';
@@ -32,8 +32,8 @@ const connectedTopology = fc.oneof(
 );
 
 describe.each(reliableProtocols)('$id $mode $timing', (protocol) => {
-  it('reaches every agent on a connected graph without loss', () => {
-    fc.assert(
+  it('reaches every agent on a connected graph without loss', async () => {
+    await fc.assert(
       fc.property(
         connectedTopology,
         fc.integer({ min: 2, max: 40 }),
@@ -59,8 +59,8 @@ const allProtocols: Choice[] = [
 ];
 
 describe.each(allProtocols)('$id $mode with loss, duplication and reordering', (protocol) => {
-  it('accounts for every message and never counts more receivers than agents', () => {
-    fc.assert(
+  it('accounts for every message and never counts more receivers than agents', async () => {
+    await fc.assert(
       fc.property(fc.nat(1000), fc.integer({ min: 1, max: 20 }), (seed, until) => {
         const network = { id: 'exponential', loss: 0.2, duplication: 0.2, reordering: 0.1 };
         const world = worldWith(protocol, {

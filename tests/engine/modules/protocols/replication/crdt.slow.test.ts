@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { Chance } from '../../../../../src/engine/math/chance.ts';
@@ -14,8 +14,8 @@ import { worldWith } from '../helpers.ts';
 const kinds = Object.entries(dataTypes);
 
 describe.each(kinds)('a %s', (kind, type) => {
-  it('merges commutatively, associatively and idempotently, to an upper bound', () => {
-    fc.assert(
+  it('merges commutatively, associatively and idempotently, to an upper bound', async () => {
+    await fc.assert(
       fc.property(fc.integer(), (seed) => {
         const [a, b, c] = createRandomReplicas(type, new Chance(seed, kind));
         expect(type.merge(a, b)).toEqual(type.merge(b, a));

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { adjacent, degree, type Graph } from '../../../../../src/engine/contract/graph.ts';
 import { meanClustering, triangles } from '../../../../../src/extras/evidence/theory/graphs/clustering.ts';
@@ -19,8 +19,8 @@ function countTrianglesNaively(graph: Graph, agent: number): number {
 }
 
 describe('clustering', () => {
-  it('matches a brute-force triangle count', () => {
-    fc.assert(
+  it('matches a brute-force triangle count', async () => {
+    await fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 30 }),
         fc.double({ min: 0, max: 0.95, noNaN: true }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import Undirected from 'graphology';
 import oracleDiameter from 'graphology-metrics/graph/diameter.js';
 import { describe, expect, it } from 'vitest';
@@ -70,14 +70,14 @@ describe('path lengths', () => {
 });
 
 describe('the bounded diameter', () => {
-  it('contains the true diameter after any number of searches, and is exact after n searches', () => {
+  it('contains the true diameter after any number of searches, and is exact after n searches', async () => {
     const setting = fc.tuple(
       fc.integer({ min: 2, max: 40 }),
       fc.double({ min: 0.5, max: 4, noNaN: true }),
       fc.nat(),
       fc.nat(10),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(setting, ([n, meanDegree, seed, searches]) => {
         const graph = buildGraph('gnp', n, { meanDegree }, seed);
         if (graph.complete) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { Chance } from '../../../../../src/engine/math/chance.ts';
 import { degree, type Graph } from '../../../../../src/engine/contract/graph.ts';
@@ -36,8 +36,8 @@ function componentSizesAfter(graph: Graph, order: Int32Array, removed: number): 
 }
 
 describe('node removal', () => {
-  it('matches rebuilding the graph after every removal', () => {
-    fc.assert(
+  it('matches rebuilding the graph after every removal', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1, max: 24 }), fc.nat(), (n, seed) => {
         const graph = buildGraph('gnp', n, { by: 'probability', probability: 0.15 }, seed);
         const order = removalOrder(graph, 'random', new Chance(seed, 'order'));

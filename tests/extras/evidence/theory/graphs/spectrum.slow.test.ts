@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { EigenvalueDecomposition, Matrix } from 'ml-matrix';
 import { describe, expect, it } from 'vitest';
 import type { Graph } from '../../../../../src/engine/contract/graph.ts';
@@ -37,8 +37,8 @@ const sparseGraphs = fc
   .map(([n, meanDegree, seed]) => buildGraph('gnp', n, { meanDegree: Math.min(meanDegree, n - 1.5) }, seed));
 
 describe('eigenvalues of a dense symmetric matrix', () => {
-  it('match ml-matrix for Laplacian, adjacency and weight matrices', () => {
-    fc.assert(
+  it('match ml-matrix for Laplacian, adjacency and weight matrices', async () => {
+    await fc.assert(
       fc.property(sparseGraphs, (graph) => {
         for (const operator of [
           laplacianOperator(graph),
@@ -54,13 +54,13 @@ describe('eigenvalues of a dense symmetric matrix', () => {
     );
   });
 
-  it('match ml-matrix for any symmetric integer matrix', () => {
+  it('match ml-matrix for any symmetric integer matrix', async () => {
     // Use integers, because ml-matrix fails on very small entries.
     const entry = fc.integer({ min: -100, max: 100 });
     const matrices = fc
       .integer({ min: 1, max: 8 })
       .chain((n) => fc.tuple(fc.constant(n), fc.array(entry, { minLength: n * n, maxLength: n * n })));
-    fc.assert(
+    await fc.assert(
       fc.property(matrices, ([n, entries]) => {
         const matrix = Float64Array.from(
           entries,
@@ -155,8 +155,8 @@ describe('spectral radius', () => {
 });
 
 describe('averaging weights', () => {
-  it('are symmetric, and each row sums to 1', () => {
-    fc.assert(
+  it('are symmetric, and each row sums to 1', async () => {
+    await fc.assert(
       fc.property(sparseGraphs, (graph) => {
         for (const weights of [metropolisWeights(graph), maximumDegreeWeights(graph)]) {
           const matrix = dense(weightOperator(weights));

@@ -38,7 +38,7 @@ export function assignReadySteps<V extends OrchestratorValues>(
   const { readyQueue, attemptsStarted } = group;
   let candidates = group.members;
   // Assigning or accepting a step removes it from the queue, so `i` advances only past steps that wait.
-  for (let i = 0; i < readyQueue.length && isAnyIdle(team, candidates); ) {
+  for (let i = 0; i < readyQueue.length && isAnyIdle(team, candidates);) {
     const step = readyQueue[i];
     const worker = chooseAssignee(team, group, candidates, step);
     if (worker < 0) break;

@@ -175,7 +175,7 @@ function startReviews<V extends OrchestratorValues>(
 ): void {
   const { values, run } = team;
   // `i` advances only past results whose reviewer is busy. The others are removed from the queue.
-  for (let i = 0; i < run.reviewQueue.length; ) {
+  for (let i = 0; i < run.reviewQueue.length;) {
     const { author, step } = run.reviewQueue[i];
     const reviewer = organization.chooseReviewer(team, author);
     if (run.busy[reviewer]) {

@@ -16,7 +16,7 @@ const STRANDED: SceneStyle = { label: 'Not on the new primary', colour: 'wrong',
  */
 function listWrites({ history }: State, last: number, first: number): Map<number, number> {
   const ids = new Map<number, number>();
-  for (let id = last; id !== NO_WRITE; ) {
+  for (let id = last; id !== NO_WRITE;) {
     const write = historyAt(history, id);
     if (!write || write.position < first) break;
     ids.set(write.position, id);

@@ -1,3 +1,0 @@
-import { register } from 'node:module';
-
-register('./bundleHook.mjs', import.meta.url);

@@ -1,3 +1,0 @@
-import { register } from 'node:module';
-
-register('./stripTypes.mjs', import.meta.url);
