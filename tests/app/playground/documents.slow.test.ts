@@ -56,6 +56,8 @@ async function rest(): Promise<void> {
 
 vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'], shouldAdvanceTime: true });
 beforeEach(() => {
+  // After 40 updates of the history in 30 s, the page delays the address. Earlier tests' updates must not count.
+  vi.setSystemTime(Date.now() + 30_000);
   controller = new PlaygroundController();
   noticeStore.setState({ notices: [] });
 });
