@@ -68,6 +68,20 @@ export interface AlgorithmRule {
   onlyIf?: { key: string; is: readonly (string | number | boolean)[] };
 }
 
+/**
+ * The work that a time or cost says nothing about, because it failed, was turned away or is still open.
+ *
+ *     leavesOut: { metric: 'missed', clause: 'of requests fail or get no answer' }
+ */
+export interface LeftOut {
+  /** The metric that holds its share in percent: an id of the same module, or a full id such as "environment.missed". */
+  metric: string;
+  /** That metric holds the share that was served instead. */
+  isServed?: boolean;
+  /** What follows the percentage that is left out, in a sentence: "of agents are never reached". */
+  clause: string;
+}
+
 export interface MetricInfo {
   /** Unique within its module. In a run it is prefixed with the layer's path: "faults.0.crashes", "world.sent". */
   id: string;
@@ -81,6 +95,13 @@ export interface MetricInfo {
   help: string;
   /** Which direction is better, if either is. */
   better?: 'more' | 'less';
+  /** Marks a duration, or something spent, such as money, tokens or messages. A lead is then Faster or Cheaper, not Better. */
+  kind?: 'time' | 'cost';
+  /**
+   * For any value that lost work can flatter, such as a latency. A design that serves clearly less than its rival
+   * never wins on it, and no trend is read across clearly different shares.
+   */
+  leavesOut?: LeftOut;
   /** Plotted by default. */
   primary?: boolean;
   /** Its chart is headed as a learning curve, although the scenario has no learner. */
