@@ -9,16 +9,10 @@ import { documentToJson } from '../../../src/document/links/savedFile.ts';
 import * as library from '../../../src/node/package/index.ts';
 import { loadLesson, loadPackedLesson } from '../../../src/teaching/lessons/load.ts';
 import { gradeResult } from './marks.ts';
-import { openRelease } from './releases.ts';
+import { meaningOf, openRelease } from './releases.ts';
 
 const { file, pathTo, readText, readJson } = openRelease('0.15');
 const [documents, storage] = ['documents', 'storage'].map(readJson);
-
-/** What a saved file says about its runs and their view. */
-function meaningOf(saved: Record<string, unknown>): object {
-  const { format: _format, version: _version, models: _models, display: _display, ...kept } = saved;
-  return kept;
-}
 
 describe.each(Object.keys(documents))('a link and a file of %s', (name) => {
   const { link, file: saved, seconds, values } = documents[name];

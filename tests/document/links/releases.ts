@@ -33,6 +33,12 @@ export function openRelease(version: string) {
   return { file, pathTo, readText, readJson, importModules, importProtocol };
 }
 
+/** What a saved file says about its runs and their view. */
+export function meaningOf(saved: Record<string, unknown>): object {
+  const { format: _format, version: _version, models: _models, display: _display, ...kept } = saved;
+  return kept;
+}
+
 export async function runJson(command: string, name: string, options = '') {
   const flags = options.split(' ').filter(Boolean);
   const { out, error } = await murmuration(command, name, ...flags, '--json');
