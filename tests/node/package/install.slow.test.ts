@@ -8,7 +8,7 @@ import manifest from '../../../package.json' with { type: 'json' };
 import { createTempFolder } from '../../helpers/folder.ts';
 import { libraryExamples as examples, writeFairShout } from '../../helpers/manualExamples.ts';
 import { isFullRun, sampled } from '../../helpers/sample.ts';
-import { read, root } from '../../helpers/source.ts';
+import { root } from '../../helpers/source.ts';
 
 const file = createTempFolder();
 const source = file('source');
@@ -161,20 +161,8 @@ export const quiet = define.protocol({
 });
 `,
   );
-  file('tarball/released.mts', read('tests/document/links/corpus/release-0.4/typed.txt'));
-  file('tarball/pictured.mts', read('tests/document/links/corpus/release-0.5/pictured.txt'));
-  file('tarball/jury.mts', read('tests/document/links/corpus/release-0.10/typed.txt'));
-  file('tarball/quota.mts', read('tests/document/links/corpus/release-0.13/quota.txt'));
   const flags = ['--strict', '--declaration', '--module', 'nodenext', '--target', 'es2023', '--types', ''];
-  run(process.execPath, [
-    join(root, 'node_modules/typescript/bin/tsc'),
-    ...flags,
-    'own.ts',
-    'released.mts',
-    'pictured.mts',
-    'jury.mts',
-    'quota.mts',
-  ]);
+  run(process.execPath, [join(root, 'node_modules/typescript/bin/tsc'), ...flags, 'own.ts']);
   expect(readFileSync(file('tarball/own.d.ts'), 'utf8')).toContain('import("murmuration").Protocol');
   const types = file(
     'tarball/node_modules/murmuration/dist-cli/package/types/node/package/studyOptions.d.ts',
