@@ -1,20 +1,10 @@
 /** Tells the page which chunks of the engine's worker each module needs, so that it can fetch them all at once. */
-import { readFileSync } from 'node:fs';
-import { basename, dirname, resolve } from 'node:path';
+import { basename, posix } from 'node:path';
 import type { Plugin, Rolldown } from 'vite';
 import type { engineParts } from '../../worker/engineParts.ts';
+import moduleFiles from '../../worker/moduleFiles.json' with { type: 'json' };
 
 let table: typeof engineParts | undefined;
-
-/** Each module's family and id, and the path of its file. Importing the generated list would load the whole engine. */
-function* readLoaders(path: string): Generator<[module: string, file: string]> {
-  let family = '';
-  for (const line of readFileSync(path, 'utf8').split('\n')) {
-    family = /^ {2}(\w+): \{/.exec(line)?.[1] ?? family;
-    const [, id, specifier] = /^ {4}'([^']+)': [^']+'([^']+)'/.exec(line) ?? [];
-    if (id) yield [`${family} ${id}`, resolve(dirname(path), specifier).replaceAll('\\', '/')];
-  }
-}
 
 function tabulate(chunks: readonly Rolldown.OutputChunk[], loadersPath: string): typeof engineParts {
   const chunkOf = (path: string) => chunks.find(({ moduleIds }) => moduleIds.includes(path));
@@ -28,7 +18,10 @@ function tabulate(chunks: readonly Rolldown.OutputChunk[], loadersPath: string):
     for (const index of needed) for (const name of chunks[index].imports) needed.add(files.indexOf(name));
     return [...needed].filter((index) => chunks[index] !== core);
   }
-  const byModule = Array.from(readLoaders(loadersPath), ([module, file]) => [module, listNeeded(file)]);
+  const byModule = Object.entries(moduleFiles).map(([module, file]) => [
+    module,
+    listNeeded(posix.join(posix.dirname(loadersPath), file)),
+  ]);
   return { files: files.map((name) => basename(name)), byModule: Object.fromEntries(byModule) };
 }
 

@@ -1,6 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import type { Entry } from '../../../src/engine/contract/entry.ts';
 import { catalog, sections } from '../../../src/engine/catalog.ts';
+import { listModuleFiles } from '../../../src/node/generate/moduleLoaders.ts';
+import moduleFiles from '../../../src/worker/moduleFiles.json' with { type: 'json' };
 import { moduleLoaders } from '../../../src/worker/moduleLoaders.ts';
 
 const modules = import.meta.glob<Record<string, unknown>>('../../../src/engine/**/*.ts', { eager: true });
@@ -43,6 +45,10 @@ describe('the registry', () => {
       expect(loaded).toEqual([...all.values()]);
     },
   );
+
+  it('lists the file of every module, after `npm run generate`', () => {
+    expect(moduleFiles).toEqual(listModuleFiles());
+  });
 
   it('shows every family in a section', () => {
     expect(sections.map(({ family }) => family).toSorted()).toEqual(Object.keys(catalog).toSorted());
