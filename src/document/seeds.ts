@@ -22,7 +22,7 @@ export function withEnoughSeeds(
   const shipped = original?.display?.sliderStops && original.view.scaling;
   if (!shipped?.seeds || shipped.seeds >= ENOUGH_SEEDS) return after;
   const { scaling } = after.view;
-  // Any other number than these two is the choice of an author, or of a user before release 0.16.
+  // Any other number than these two was chosen by someone, even if the document does not say so.
   if (scaling?.areSeedsChosen || ![shipped.seeds, ENOUGH_SEEDS].includes(scaling?.seeds ?? 0)) return after;
   const listDepartures = ({ view, scenario }: PlaygroundDocument): string[] => [
     ...(view.scaling?.measure === shipped.measure ? [] : ['measure']),

@@ -3,7 +3,7 @@ import type { Example } from '../../content/examples/example.ts';
 import record from './exampleVersions.json' with { type: 'json' };
 
 export interface ExampleVersion extends Pick<Example, 'question' | 'description' | 'document'> {
-  /** Versions that were recorded together share it. Edition 1 is release 0.7, and edition 2 is release 0.8. */
+  /** Versions that were recorded together share it. */
   edition: number;
 }
 
