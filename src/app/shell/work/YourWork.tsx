@@ -92,7 +92,8 @@ function Row({ row }: { row: WorkRow }): ReactNode {
       className="icon-button"
       aria-label={`${label} ${title}`}
       title={label}
-      onClick={run}
+      // The first click can move the rows, so that a double click's second lands on another item.
+      onClick={({ detail }) => detail <= 1 && run()}
     >
       {icon}
     </button>

@@ -44,8 +44,8 @@ export async function duplicateItem({ item, title }: WorkRow): Promise<void> {
   await writeItems(await copyItem(item, { name, createdAt: now, updatedAt: now, revision: now }));
 }
 
-export async function downloadAll(): Promise<void> {
-  const { extension, text } = await packItems([...itemStore.getState().values()]);
+export async function downloadAll(items = [...itemStore.getState().values()]): Promise<void> {
+  const { extension, text } = await packItems(items);
   downloadFile(`your${extension}`, 'application/octet-stream', text);
 }
 
