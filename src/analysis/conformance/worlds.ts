@@ -33,7 +33,7 @@ export function fingerprint(world: World): string {
   digest.text(world.digest.toString());
   // Like a timer's, a queued message's sequence number depends on when commands were added. Its departure counts.
   for (const { serials } of rest.transport.uplinks?.queues.values() ?? []) serials.fill(0);
-  // Only a recorded run counts what each agent receives.
+  // An unrecorded run may not count what each agent receives.
   const { receivedBy: _recordedOnly, ...transport } = rest.transport;
   // Traits are allocated on first read, which is not a change of state.
   digest.data({ ...rest, transport, traits: rest.traits ?? defaultTraits(world.n) });

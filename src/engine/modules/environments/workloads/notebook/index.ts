@@ -6,9 +6,10 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { isLiar } from '../../../../contract/liars.ts';
 import { type FinishedTask, insideHooks, TASK } from './inside.ts';
 import { metrics } from './metrics.ts';
+import { NOTE_STYLES } from './noteStyles.ts';
 import { params, type Values } from './params.ts';
 import { scaling } from './scaling.ts';
-import { NOTE_STYLES, notebooksScene, notesScene } from './scenes.ts';
+import { notebooksScene, notesScene } from './scenes.ts';
 import { countGrades, type Note, type NotebookState } from './state.ts';
 
 const [TASK_TIMER, CHECK_TIMER] = [0, 1];

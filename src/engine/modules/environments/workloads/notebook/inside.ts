@@ -3,7 +3,7 @@ import { MISSING_NOTE } from '../../../../contract/flowPicture.ts';
 import { type InsideHooks, type Part, tile } from '../../../../contract/inside.ts';
 import { findCarriedSlot } from '../../../../contract/items.ts';
 import { counted } from '../../../../contract/wording.ts';
-import { NOTE_STYLES } from './scenes.ts';
+import { NOTE_STYLES } from './noteStyles.ts';
 import { countGrades, gradeNote, type Note, type Notebook, type NotebookState } from './state.ts';
 
 /** The kind of decision whose facts are a `FinishedTask`. Its inputs are the notes that the agent kept. */

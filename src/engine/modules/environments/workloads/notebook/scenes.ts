@@ -2,18 +2,12 @@ import type { FlowNote } from '../../../../contract/flowPicture.ts';
 import { edgeCount } from '../../../../contract/graph.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { isLiar } from '../../../../contract/liars.ts';
-import type { FlowScene, MatrixScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { FlowScene, MatrixScene } from '../../../../contract/scene.ts';
+import { NOTE_STYLES } from './noteStyles.ts';
 import type { Values } from './params.ts';
 import { gradeNote, listPages, type NotebookState } from './state.ts';
 
 const MAX_DRAWN_AGENTS = 64;
-
-/** Indexed by `gradeNote`. */
-export const NOTE_STYLES: readonly SceneStyle[] = [
-  { label: 'No note', colour: 'grey', pale: true },
-  { label: 'Right note', colour: 'blue', glyph: '✓' },
-  { label: 'Wrong note', colour: 'wrong', glyph: '×' },
-];
 
 function nameCause(state: NotebookState, host: Host, values: Values): FlowNote {
   const isShared = edgeCount(host.graph) > 0;
