@@ -1,8 +1,8 @@
 /** Reads what a document's finished curves show, as data: each line's shape, who leads, and where that changes. */
 import type { ScalingCurve } from '../analysis/studies/scaling/curve.ts';
-import type { Sample } from '../analysis/studies/sweep/sweep.ts';
+import type { MeasuredSample } from '../analysis/studies/scaling/quantity.ts';
 import type { DesignPoint, DesignResult, Finding, Lead, Standing } from '../content/examples/finding.ts';
-import { judgeCurves, outcomesAt } from './curves/reading.ts';
+import { judgeCurves, resultAt } from './curves/reading.ts';
 import { isBetter, type Rules } from './judge.ts';
 import { findShapeOfRuns } from './shape.ts';
 
@@ -10,8 +10,8 @@ import { findShapeOfRuns } from './shape.ts';
 export interface Line
   extends Pick<ScalingCurve, 'points' | 'measurements'>,
     Pick<DesignResult, 'label' | 'standIn' | 'isNamedBySetting' | 'colourIndex' | 'setting'> {
-  /** The means of further metrics, against which causes are checked. */
-  samples: readonly Pick<Sample, 'at' | 'means'>[];
+  /** The means of further metrics, against which causes are checked, and the work that each point leaves out. */
+  samples: readonly Pick<MeasuredSample, 'at' | 'means' | 'leftOut'>[];
 }
 
 function findLeads(standings: readonly Standing[]): Lead[] {
@@ -43,7 +43,7 @@ export function readFinding(lines: readonly Line[], rules: Rules, present: numbe
       now: points.find(({ at }) => at === present) ?? pointAt(present, NaN),
       shape: findShapeOfRuns(line, rules),
       beats: (other, at = present) =>
-        isBetter(outcomesAt(line, at), outcomesAt(lines[designs.indexOf(other)], at), rules),
+        isBetter(resultAt(line, at), resultAt(lines[designs.indexOf(other)], at), rules),
     };
   });
   const standings = (lines.at(0)?.points ?? []).flatMap(({ n: at }): Standing[] => {

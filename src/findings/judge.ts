@@ -6,7 +6,9 @@ import {
   type Outcomes,
   type Tolerance,
 } from '../analysis/statistics/relation.ts';
+import type { Compared } from '../analysis/studies/scaling/experiment.ts';
 import type { NoLead } from '../content/examples/finding.ts';
+import { type Served, servesLess, serveUnequally } from '../analysis/statistics/leftOut.ts';
 
 /** A percentage within this many points of its best is a success, and within as many of its worst a failure. */
 const NEAR_LIMIT = 10;
@@ -22,8 +24,15 @@ export interface Rules extends Tolerance {
 export const marginOf = (a: number, b: number, { margin, isPercent }: Rules): number =>
   margin ?? defaultMargin(a, b, isPercent);
 
-export const isBetter = (a: Outcomes, b: Outcomes, rules: Rules): boolean =>
-  compareOutcomes(a, b, rules) === (rules.better === 'more' ? 'ahead' : 'behind');
+/** One design's result in each seed, and the work that it leaves out. */
+export interface Result extends Served {
+  outcomes: Outcomes;
+}
+
+/** Whether the first clearly leads. It never does if it serves clearly less. */
+export const isBetter = (a: Result, b: Result, rules: Rules): boolean =>
+  !servesLess(a, b) &&
+  compareOutcomes(a.outcomes, b.outcomes, rules) === (rules.better === 'more' ? 'ahead' : 'behind');
 
 /** Who wins at one setting, or else why the best two designs have no lead. A line is a design's position. */
 export type PointVerdict =
@@ -35,7 +44,9 @@ export type PointVerdict =
       beatsOthers?: true;
     };
 
-function explainNoLead(best: Outcomes, rival: Outcomes, rules: Rules): NoLead {
+function explainNoLead(first: Result, second: Result, rules: Rules): NoLead {
+  if (serveUnequally(first, second)) return 'unequal';
+  const [best, rival] = [first.outcomes, second.outcomes];
   if (rules.isPercent && !rules.isNeutral) {
     const scores = [best, rival].map(meanOf).map((mean) => (rules.better === 'more' ? mean : 100 - mean));
     if (scores.every((score) => score >= 100 - NEAR_LIMIT)) return 'succeed';
@@ -45,16 +56,26 @@ function explainNoLead(best: Outcomes, rival: Outcomes, rules: Rules): NoLead {
 }
 
 /** The winner leads every other design. Undefined unless there are several designs, and all have a result. */
-export function judgePoint(designs: readonly Outcomes[], rules: Rules): PointVerdict | undefined {
-  if (designs.length < 2 || designs.some(({ length }) => length === 0)) return undefined;
+export function judgePoint(designs: readonly Result[], rules: Rules): PointVerdict | undefined {
+  if (designs.length < 2 || designs.some(({ outcomes }) => outcomes.length === 0)) return undefined;
   const sign = rules.better === 'more' ? -1 : 1;
   const [best, ...others] = [...designs.keys()].sort(
-    (a, b) => sign * (meanOf(designs[a]) - meanOf(designs[b])),
+    (a, b) => sign * (meanOf(designs[a].outcomes) - meanOf(designs[b].outcomes)),
   );
   const rivals = others.filter((other) => !isBetter(designs[best], designs[other], rules));
-  const rival = rivals.at(0);
+  const rival = rivals.find((other) => servesLess(designs[best], designs[other])) ?? rivals.at(0);
   if (rival === undefined) return { kind: 'winner', line: best };
   const kind = explainNoLead(designs[best], designs[rival], rules);
-  const beatsOthers = rivals.length === 1 && others.length > 1;
+  const beatsOthers = kind !== 'unequal' && rivals.length === 1 && others.length > 1;
   return { kind, lines: [Math.min(best, rival), Math.max(best, rival)], ...(beatsOthers && { beatsOthers }) };
 }
+
+const ADVANTAGES = {
+  time: ['Faster', 'Fastest'],
+  cost: ['Cheaper', 'Cheapest'],
+  result: ['Better', 'Best'],
+} as const;
+
+/** What a lead is called, against one rival and against several. A time that should be long is a result. */
+export const nameLead = (compared: Compared, { better }: Pick<Rules, 'better'>): readonly [string, string] =>
+  ADVANTAGES[better === 'less' ? compared : 'result'];

@@ -1,5 +1,6 @@
 /** The results of compared runs, which their headers show in large type. Every kind of answer gives them in this form. */
-import { judgePoint, type Rules } from './judge.ts';
+import type { Compared } from '../analysis/studies/scaling/experiment.ts';
+import { judgePoint, nameLead, type Result, type Rules } from './judge.ts';
 
 export interface Score {
   /** The mean of the finished runs, as the answer quotes it. Without one, how many finished: "4 of 6". */
@@ -7,7 +8,9 @@ export interface Score {
   mean?: number;
   /** Present if there is no mean. It follows the figure: "runs finished". */
   lack?: string;
-  /** "Better" or "Best", for the winner. */
+  /** The work that the mean leaves out, if that is much: "79% of requests fail". */
+  leftOut?: string;
+  /** For the winner: "Faster", "Cheaper" or "Better", or among more than two "Fastest", "Cheapest" or "Best". */
   mark?: string;
 }
 
@@ -33,8 +36,8 @@ export const scoreUnfinished = (finished: number, runs: number): Score => ({
 });
 
 /** The mark of each design, from its result in each seed. Only a clear winner has one, and only if all have a result. */
-export function markWinner(designs: readonly (readonly number[])[], rules: Rules): Score['mark'][] {
+export function markWinner(designs: readonly Result[], rules: Rules, compared: Compared): Score['mark'][] {
   const verdict = rules.isNeutral ? undefined : judgePoint(designs, rules);
-  const mark = designs.length > 2 ? 'Best' : 'Better';
+  const mark = nameLead(compared, rules)[designs.length > 2 ? 1 : 0];
   return designs.map((_, line) => (verdict?.kind === 'winner' && verdict.line === line ? mark : undefined));
 }

@@ -1,6 +1,13 @@
 /** Takes a document's final curves to its finding and its words. Run, Scaling, Compare and Present all show these. */
 import type { ExampleAnswer } from '../content/examples/answer.ts';
-import { type CardFinding, type Evidence, namedSize, type Wording } from '../content/examples/finding.ts';
+import {
+  type CardFinding,
+  type Evidence,
+  namedSize,
+  plainText,
+  say,
+  type Wording,
+} from '../content/examples/finding.ts';
 import { runsOf } from '../document/designs.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
@@ -11,8 +18,10 @@ import type { ScalingSetup } from './points/setup.ts';
 import { drawnAlternatives } from './points/variants.ts';
 import { findingOf, readFacts } from './general/readFacts.ts';
 import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
-import { haveUnequalSizes, meanAt, type SimulatedCurve } from './curves/reading.ts';
+import { haveUnequalSizes, meanAt, resultAt, type SimulatedCurve } from './curves/reading.ts';
 import { markSimulated } from './curves/realTeams.ts';
+import { needsLeftOut } from '../analysis/statistics/leftOut.ts';
+import { wordFailures } from './general/warnings.ts';
 
 /** Whether the curves plot what the example does. The user may have chosen another measure, axis or workload. */
 function isOwnExperiment({ original, settings, measure, axis, variants }: ScalingSetup): boolean {
@@ -98,9 +107,16 @@ function wordCard(setup: ScalingSetup, card: Card): Wording | undefined {
   const at = Number(setup.parameter.value);
   // The designs are compared at one size, which must have been run.
   if (!card.word || !curves.every(({ samples }) => samples.some((one) => one.at === at))) return undefined;
-  return curves.every((curve) => meanAt(curve, at) !== undefined)
-    ? withTypedNames(setup, card.word(cardFindingOf(setup, card)))
-    : wordGeneral(readFacts(setup, curves)).wording;
+  const finding = cardFindingOf(setup, card);
+  // An example's words would compare the figures of designs that serve unequal shares.
+  if (curves.some((curve) => meanAt(curve, at) === undefined) || finding.noLead?.kind === 'unequal')
+    return finding.general;
+  const own = withTypedNames(setup, card.word(finding));
+  if (!own || !needsLeftOut(curves.map((curve) => resultAt(curve, at)))) return own;
+  const facts = readFacts(setup, curves);
+  const failures = wordFailures(facts, facts.designs);
+  // An example may have fallen back on the general words, which begin with the failures.
+  return failures && plainText(own) !== plainText(finding.general) ? say`${failures} ${own}` : own;
 }
 
 /** The headline of final curves, which describes the present settings. `isOwn` says that it is the card's. */

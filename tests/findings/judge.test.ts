@@ -9,11 +9,17 @@ const exact = (value: number): number[] => [value, value];
 /** Five seeds with this mean and a standard error of 1, so that a gap equals its t statistic. */
 const noisy = (mean: number): number[] => [-3, -1, 0, 1, 3].map((noise) => mean + noise);
 
+const judge = (designs: number[][], rules: Rules) =>
+  judgePoint(
+    designs.map((outcomes) => ({ outcomes })),
+    rules,
+  );
+
 describe('a lead', () => {
   it('goes to the higher or the lower result, as the measure demands', () => {
     const designs = [exact(100), exact(200), exact(150)];
-    expect(judgePoint(designs, more)).toEqual({ kind: 'winner', line: 1 });
-    expect(judgePoint(designs, { better: 'less' })).toEqual({ kind: 'winner', line: 0 });
+    expect(judge(designs, more)).toEqual({ kind: 'winner', line: 1 });
+    expect(judge(designs, { better: 'less' })).toEqual({ kind: 'winner', line: 0 });
   });
 
   it('needs more than a tenth, or two points of a percentage', () => {
@@ -35,7 +41,7 @@ describe('a lead', () => {
 
   it('is not hidden by one very slow run', () => {
     const slow = [0.6, 0.9, 0.7, 1.1, 0.8, 0.7, 1, 15];
-    expect(judgePoint([slow.map(() => 0.05), slow], { better: 'less' })).toEqual({ kind: 'winner', line: 0 });
+    expect(judge([slow.map(() => 0.05), slow], { better: 'less' })).toEqual({ kind: 'winner', line: 0 });
   });
 
   it('never contradicts the means', () => {
@@ -44,9 +50,9 @@ describe('a lead', () => {
   });
 
   it('needs several designs, several seeds, and a result of each', () => {
-    expect(judgePoint([exact(1)], more)).toBeUndefined();
-    expect(judgePoint([exact(1), []], more)).toBeUndefined();
-    expect(judgePoint([[1], [9]], more)?.kind).toBe('close');
+    expect(judge([exact(1)], more)).toBeUndefined();
+    expect(judge([exact(1), []], more)).toBeUndefined();
+    expect(judge([[1], [9]], more)?.kind).toBe('close');
   });
 });
 
@@ -74,12 +80,12 @@ describe('no lead', () => {
       percent,
     ],
   ])('is “%s” for %j', (kind, designs, rules) => {
-    expect(judgePoint(designs, rules)).toEqual({ kind, lines: [0, 1] });
+    expect(judge(designs, rules)).toEqual({ kind, lines: [0, 1] });
   });
 
   it('says if two equal designs beat a third', () => {
     const designs = [7, 3, 3].map((cost) => [cost, cost, cost]);
-    expect(judgePoint(designs, { better: 'less' })).toEqual({
+    expect(judge(designs, { better: 'less' })).toEqual({
       kind: 'tie',
       lines: [1, 2],
       beatsOthers: true,
@@ -92,7 +98,7 @@ describe('no lead', () => {
       [120, 300, 200],
       [190, 190, 190],
     ];
-    expect(judgePoint(designs, { better: 'less' })).toEqual({ kind: 'tie', lines: [0, 2] });
+    expect(judge(designs, { better: 'less' })).toEqual({ kind: 'tie', lines: [0, 2] });
   });
 });
 
@@ -104,6 +110,6 @@ it.each<[string, Rules, (noise: number) => number]>([
   const draw = randomNormal.source(randomLcg(0.5))();
   const design = (): number[] => range(8).map(() => outcomeOf(draw()));
   // The rule allows 5% ÷ 7, which is 14 of 2,000 with a standard deviation of 4.
-  const winners = range(2000).filter(() => judgePoint([design(), design()], rules)?.kind === 'winner');
+  const winners = range(2000).filter(() => judge([design(), design()], rules)?.kind === 'winner');
   expect(winners.length).toBeLessThan(30);
 });

@@ -1,8 +1,8 @@
 /** Lists the metrics that a study can measure, resolves their names, and reads them from a run. */
 import type { catalog } from '../../engine/catalog.ts';
-import type { MetricInfo } from '../../engine/contract/frame.ts';
+import type { LeftOut, MetricInfo } from '../../engine/contract/frame.ts';
 import type { Environment } from '../../engine/contract/environment.ts';
-import { describeMetric } from '../../engine/contract/metric.ts';
+import { describeMetricAt } from '../../engine/contract/metric.ts';
 import type { Module } from '../../engine/contract/module.ts';
 import { metricReaders } from '../../engine/kernel/outcome.ts';
 import type { World } from '../../engine/kernel/world.ts';
@@ -13,7 +13,10 @@ import { messageCounts } from './messageCounts.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
 /** What is needed to display a metric. */
-export type Measure = Pick<MetricInfo, 'label' | 'unit' | 'help' | 'primary' | 'better' | 'cumulative'>;
+export type Measure = Pick<
+  MetricInfo,
+  'label' | 'unit' | 'help' | 'primary' | 'better' | 'cumulative' | 'kind' | 'leavesOut'
+>;
 
 /** The metrics of a validated scenario by full id: "environment.tokens", "faults.0.crashes", "world.sent". */
 export function metricsOf(scenario: Scenario): Map<string, Measure> {
@@ -23,7 +26,7 @@ export function metricsOf(scenario: Scenario): Map<string, Measure> {
   const add = (path: string, family: keyof typeof catalog, choice: Choice | undefined) => {
     const entry = choice && (resolveModule(family, choice) as Module | undefined);
     for (const metric of entry?.metrics ?? [])
-      found.set(`${path}.${metric.id}`, describeMetric(metric, isRegression));
+      found.set(`${path}.${metric.id}`, describeMetricAt(path, metric, isRegression));
   };
   for (const family of single) add(family, family, scenario[family]);
   for (const family of several)
@@ -85,6 +88,15 @@ export function* readMetrics(
     if (denominator !== undefined) found[name] /= (yield* readTerm(denominator)) || Number.NaN;
   }
   return found;
+}
+
+/** What a metric, or else the denominator of a ratio, leaves out. Undefined unless `all` has the metric with that share. */
+export function findLeftOut(name: string, all: ReadonlyMap<string, Measure>): LeftOut | undefined {
+  const ids = [...all.keys()];
+  return termsOf(name)
+    .filter((term) => hasMetric(term, ids))
+    .map((term) => all.get(resolveMetricId(term, ids))?.leavesOut)
+    .find((declared) => declared && all.has(declared.metric));
 }
 
 /** The direction that a metric declares to be better in all of these scenarios. A ratio of two metrics has none. */

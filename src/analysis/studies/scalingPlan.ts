@@ -13,11 +13,12 @@ import type { Topology } from '../../engine/contract/topology.ts';
 import { resolveModule } from '../../engine/programs.ts';
 import { graphSizeOf } from '../../engine/scenario/excess.ts';
 import { countsByOutcome, countsByType, type MessageCount, modulesOf } from './messageCounts.ts';
-import { metricsOf, studyMetricsOf } from './metrics.ts';
+import { findLeftOut, metricsOf, studyMetricsOf } from './metrics.ts';
 import { patched } from './patched.ts';
 import { MESSAGES_BY_OUTCOME, MESSAGES_BY_TYPE } from './scaling/causes.ts';
 import { type AxisPlan, measureOfMetric, type ScalingPlan } from './scaling/experiment.ts';
 import type { FormulaLine } from './scaling/curve.ts';
+import { recordedName } from './scaling/quantity.ts';
 import type { ByPath } from './study.ts';
 import type { SweepMetric } from './sweep/sweep.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -124,8 +125,14 @@ export function planScaling(scenario: Scenario): ScalingPlan {
   const declared = declarationsOf(scenario);
   const infos = metricsOf(scenario) as Map<string, MetricInfo>;
   const metrics = [...infos].map(
-    ([id, { label, unit, better }]): SweepMetric =>
-      better ? { id, label, unit, better } : { id, label, unit, better: 'more', isNeutral: true },
+    ([id, { label, unit, better, kind, leavesOut }]): SweepMetric => ({
+      id,
+      label,
+      unit,
+      ...(better ? { better } : { better: 'more', isNeutral: true }),
+      ...(kind && { kind }),
+      ...(leavesOut && infos.has(leavesOut.metric) && { leavesOut }),
+    }),
   );
   const recordable = studyMetricsOf(scenario);
   const refinements = mergeRefinements(declared);
@@ -135,11 +142,15 @@ export function planScaling(scenario: Scenario): ScalingPlan {
     const all = [...(refinements[id]?.mechanisms ?? []), ...own];
     return all.filter(({ metric, per = metric }) => recordable.has(metric) && recordable.has(per));
   }
-  const refine = (measure: ScalingMeasure): ScalingMeasure => ({
-    ...measure,
-    ...refinements[measure.id],
-    mechanisms: mechanismsOf(measure.id, measure.mechanisms),
-  });
+  function refine(measure: ScalingMeasure): ScalingMeasure {
+    const { leavesOut: own, ...refined } = { ...measure, ...refinements[measure.id] };
+    const leavesOut = own && infos.has(own.metric) ? own : findLeftOut(recordedName(refined), infos);
+    return {
+      ...refined,
+      mechanisms: mechanismsOf(measure.id, measure.mechanisms),
+      ...(leavesOut && { leavesOut }),
+    };
+  }
   const canBeMeasured = ({ metric, until }: ScalingMeasure): boolean =>
     recordable.has(metric) && (typeof until !== 'object' || infos.has(until.metric));
   const firstDeclared = <Key extends keyof Scaling>(key: Key): Scaling[Key] =>

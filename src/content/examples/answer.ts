@@ -1,6 +1,7 @@
 /** How an example answers its question in one sentence, and what that sentence can read. */
 import type { Value } from '../../engine/contract/params.ts';
 import type { CardFinding, Evidence, Finding, Wording } from './finding.ts';
+import type { Served } from '../../analysis/statistics/leftOut.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
 export interface Reading {
@@ -23,6 +24,8 @@ export interface Reading {
   margin(metric: string): number;
   /** The value in each seed, or NaN. Compared runs have the same seeds. */
   bySeed(metric: string): readonly number[];
+  /** The work that the value leaves out, if any. */
+  leftOut(metric: string): Served['leftOut'];
   /** Why a mean is missing: it has no samples, or too few. */
   shortage(metric: string): 'none' | 'few' | undefined;
   /** The metric's value, or else `value`, rounded and with the metric's unit. */

@@ -41,8 +41,8 @@ export interface DesignResult {
   beats(other: DesignResult, at?: number): boolean;
 }
 
-/** Why no design leads: the best two both succeed, both fail, are equal, or vary too much to tell. */
-export type NoLead = 'succeed' | 'fail' | 'tie' | 'close';
+/** Why no design leads: the best two both succeed, both fail, are equal, vary too much to tell, or serve unequal shares of the work. */
+export type NoLead = 'succeed' | 'fail' | 'tie' | 'close' | 'unequal';
 
 /** The contest at one value of the curve's axis, which is usually the number of agents. */
 export interface Standing {

@@ -7,6 +7,7 @@ import {
 } from '../../analysis/statistics/relation.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Conclusion, Reading, ResultStatement } from './answer.ts';
+import { serveUnequally } from '../../analysis/statistics/leftOut.ts';
 
 /** A failed run ends early, so from this percentage on, a time alone would mislead. */
 export const NOTABLE_FAILURES = 5;
@@ -26,7 +27,9 @@ export const numberOf = (run: Reading, path: string): number => Number(run.setti
 export const sortBySetting = (path: string, runs: readonly Reading[]): Reading[] =>
   runs.toSorted((a, b) => numberOf(a, path) - numberOf(b, path));
 
+/** Unknown for runs that serve clearly different shares of the work. */
 export function relationOf(metric: string, a: Reading, b: Reading): Relation {
+  if (serveUnequally({ leftOut: a.leftOut(metric) }, { leftOut: b.leftOut(metric) })) return 'unknown';
   const [first, second] = [a, b].map((run) => ({ mean: run.value(metric), half: run.margin(metric) }));
   const isPercent = a.unit(metric) === '%';
   const seeds = [a.bySeed(metric), b.bySeed(metric)];

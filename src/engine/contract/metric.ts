@@ -61,6 +61,21 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
   };
 }
 
+/** A metric of the layer at `path`, with full ids. */
+export function describeMetricAt(
+  path: string,
+  metric: Metric | WorldMetric,
+  isRegression = false,
+): MetricInfo {
+  const { id, leavesOut } = metric;
+  const inFull = (name: string): string => (name.includes('.') ? name : `${path}.${name}`);
+  return {
+    ...describeMetric(metric, isRegression),
+    id: `${path}.${id}`,
+    ...(leavesOut && { leavesOut: { ...leavesOut, metric: inFull(leavesOut.metric) } }),
+  };
+}
+
 /** The counters that every simulation has. */
 export interface Counts {
   /** Simulated seconds. */

@@ -1,7 +1,7 @@
 /** Reads a run's verdict and metrics from its layers, which are its module instances. */
 import type { MetricInfo, Verdict } from '../contract/frame.ts';
 import type { Environment } from '../contract/environment.ts';
-import { describeMetric, type FullName, type Metric, type WorldMetric } from '../contract/metric.ts';
+import { describeMetricAt, type FullName, type Metric, type WorldMetric } from '../contract/metric.ts';
 import { atOnce, type Resumable } from '../contract/resumable.ts';
 import type { World } from './world.ts';
 
@@ -42,7 +42,7 @@ const latest = new WeakMap<object, { path: string; isRegression: boolean; info: 
 function named(path: string, metric: Metric | WorldMetric, isRegression: boolean): MetricInfo {
   const known = latest.get(metric);
   if (known?.path === path && known.isRegression === isRegression) return known.info;
-  const info = { ...describeMetric(metric, isRegression), id: `${path}.${metric.id}` };
+  const info = describeMetricAt(path, metric, isRegression);
   latest.set(metric, { path, isRegression, info });
   return info;
 }

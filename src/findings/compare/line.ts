@@ -19,6 +19,7 @@ import { type ScalingSetup, withSeeds } from '../points/setup.ts';
 import { scalingStudies } from '../points/studies.ts';
 import type { TrialRunner } from '../why/trials.ts';
 import { LINK_CROSSINGS, listPrices, SENT } from './price.ts';
+import { fallsShort, type Served } from '../../analysis/statistics/leftOut.ts';
 
 const OUT_OF_TOKENS = 'architecture.endedByTokens';
 const CURVE_DIGITS = 4;
@@ -29,7 +30,7 @@ const LARGE_GROUP = 200;
 const TOO_MUCH = 'Too much to simulate';
 
 /** What is known of an option at the present settings. It has either `outcomes` or a `lack`. */
-export interface Figure {
+export interface Figure extends Served {
   /** By seed. */
   outcomes?: readonly number[];
   /** Why it has no result. */
@@ -126,13 +127,14 @@ export async function measureFigure(scaling: ScalingSetup, line: Line): Promise<
   const curve = await line.measure([at]);
   if (curve.error) return { lack: curve.error };
   if (scoreDot(scaling, curve, at).mean === undefined) return explainLack(scaling, line, curve);
-  const [{ means }] = curve.samples;
+  const [{ means, leftOut }] = curve.samples;
   const { agents } = point.plan;
   const isAlone = worksAlone(scaling.catalog, point.scenario);
   const usual = scaling.axis.path === 'agents' ? findQuotedSize(scaling) : scaling.variants[0].plan.agents;
   return {
     outcomes: outcomesAt(curve, at),
     means,
+    ...(leftOut && { leftOut }),
     ...(agents !== usual && !isAlone && { agents }),
     ...(means[OUT_OF_TOKENS] > 0 && { outOfTokens: means[OUT_OF_TOKENS] }),
   };
@@ -147,15 +149,19 @@ export async function measureCurve(
   const { catalog, axis } = scaling;
   const { seeds } = scaling.sampling;
   const isAlone = axis.path === 'agents' && worksAlone(catalog, line.point.scenario);
-  const means: (number | null)[] = [];
+  const points: (Served & { mean?: number })[] = [];
   let work = 0;
   for (const size of sizes) {
     const at = isAlone ? line.at : size;
     const curve = await line.measure([at], { seeds: Math.ceil(seeds / 3) });
-    const mean = meanAt(curve, at);
-    means.push(mean === undefined ? null : Number(mean.toPrecision(CURVE_DIGITS)));
+    points.push({ mean: meanAt(curve, at), leftOut: curve.samples.at(0)?.leftOut });
     work += countMessages(curve);
     if (work > MAX_WORK.curve) break;
   }
-  return means;
+  const measured = points.filter(({ mean }) => mean !== undefined);
+  return points.map((point) =>
+    point.mean === undefined || fallsShort(point, measured)
+      ? null
+      : Number(point.mean.toPrecision(CURVE_DIGITS)),
+  );
 }

@@ -2,11 +2,12 @@
 import { meanOf } from '../../analysis/statistics/interval.ts';
 import { findKnob, withKnob } from '../../document/options.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
-import { outcomesAt, rulesOf } from '../curves/reading.ts';
-import { isBetter } from '../judge.ts';
+import { resultAt, rulesOf } from '../curves/reading.ts';
+import { isBetter, type Result } from '../judge.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import type { TrialRunner } from '../why/trials.ts';
 import { planLine, type Sampling } from './line.ts';
+import { servesLess } from '../../analysis/statistics/leftOut.ts';
 
 /** A value is chosen on seeds that the list does not use, so that a lucky one cannot flatter its row. */
 const SEED_OFFSET = 1000;
@@ -28,26 +29,28 @@ export async function tuneOption(
   if (!knob) return null;
   const rules = rulesOf(scaling);
   if (rules.isNeutral) return null;
-  /** Empty if some run has no result. */
-  async function run(value?: number, sampling?: Sampling): Promise<number[]> {
+  /** It has no outcomes if some run has no result. */
+  async function run(value?: number, sampling?: Sampling): Promise<Result> {
     const line = await planLine(runner, scaling, withKnob(scaling.catalog, scenario, path, value));
-    return line ? outcomesAt(await line.measure([line.at], sampling), line.at) : [];
+    return line ? resultAt(await line.measure([line.at], sampling), line.at) : { outcomes: [] };
   }
   const search = {
     seeds: Math.max(MIN_SEEDS, Math.ceil(SEED_SHARE * scaling.sampling.seeds)),
     seedOffset: SEED_OFFSET,
   };
   const sign = rules.better === 'more' ? -1 : 1;
-  let best: { value: number; loss: number } | undefined;
+  let best: (Result & { value: number; loss: number }) | undefined;
   for (const value of knob.values) {
-    const outcomes = await run(value, search);
-    const loss = outcomes.length > 0 ? sign * meanOf(outcomes) : Infinity;
+    const result = await run(value, search);
+    const loss = result.outcomes.length > 0 ? sign * meanOf(result.outcomes) : Infinity;
+    const servesMore = best !== undefined && loss < Infinity && servesLess(best, result);
     // Bad values take the longest to simulate, so the search ends at the first that is worse than an earlier one.
-    if (best && loss > best.loss) break;
-    if (loss < (best?.loss ?? Infinity)) best = { value, loss };
+    if (best && !servesMore && (loss > best.loss || servesLess(result, best))) break;
+    if (servesMore || loss < (best?.loss ?? Infinity)) best = { ...result, value, loss };
   }
   if (!best || best.value === knob.value) return null;
   const [tuned, present] = await Promise.all([run(best.value), run()]);
-  const helps = tuned.length > 0 && (present.length === 0 || isBetter(tuned, present, rules));
+  const helps =
+    tuned.outcomes.length > 0 && (present.outcomes.length === 0 || isBetter(tuned, present, rules));
   return helps ? best.value : null;
 }

@@ -16,7 +16,7 @@ function listUnfinished({ samples, failing }: SimulatedCurve): number[] {
 /** Why a curve lacks points, as clauses. The crosses say where. */
 export function listReasons({ axis }: ScalingSetup, { variant, samples, failing }: SimulatedCurve): string[] {
   const { measure, scenario } = variant;
-  const reasons = failing.length > 0 ? [`too many ${measure.failures?.label ?? 'runs'} fail`] : [];
+  const reasons = failing.length > 0 ? [`a larger share ${measure.leavesOut?.clause}`] : [];
   if (samples.every(isFinished)) return reasons;
   return [...reasons, explainMissing(measure, samples, axis.path, Boolean(scenario.learner))];
 }

@@ -1,7 +1,7 @@
 /** Finds which of two designs leads where along the axis, and by how much. `contestWords.ts` words the result. */
 import { union } from 'd3';
 import { compareOutcomes } from '../../analysis/statistics/relation.ts';
-import { meanAt, outcomesAt } from '../curves/reading.ts';
+import { judgeCurves, meanAt, outcomesAt, resultAt } from '../curves/reading.ts';
 import { isBetter, marginOf, type Rules } from '../judge.ts';
 import type { Design, Facts } from './facts.ts';
 
@@ -91,12 +91,17 @@ function measureLead(
   return { kind: 'lead', winner, loser, wins, isBlurred, gaps };
 }
 
-/** `pair` has the better design at the visitor's size first. Undefined if the two have no size in common. */
+/**
+ * `pair` has the better design at the visitor's size first. Undefined if the two compare at no size. Where they serve
+ * unequal shares, they compare only if one leads all the same.
+ */
 export function findContest({ sizes, rules }: Facts, pair: readonly Design[]): Contest | undefined {
-  const shared = sizes.filter((at) => pair.every((design) => meanAt(design, at) !== undefined));
+  const areComparable = (at: number): boolean =>
+    ![undefined, 'unequal'].includes(judgeCurves(pair, at, rules)?.kind);
+  const shared = sizes.filter(areComparable);
   if (shared.length === 0) return undefined;
   const listWins = (design: Design, other: Design): number[] =>
-    shared.filter((at) => isBetter(outcomesAt(design, at), outcomesAt(other, at), rules));
+    shared.filter((at) => isBetter(resultAt(design, at), resultAt(other, at), rules));
   const [a, b] = listWins(pair[0], pair[1]).length > 0 ? pair : pair.toReversed();
   const [wins, losses] = [listWins(a, b), listWins(b, a)];
   if (wins.length === 0) return { kind: classifyDraw(pair, shared, rules), pair, shared };

@@ -23,6 +23,8 @@ export interface Lack {
   reason: string;
   /** Some of its runs did give a result. */
   isPartial?: boolean;
+  /** It has a mean, which leaves out too much work. */
+  isFailing?: boolean;
 }
 
 /** One line of the chart. Its figures are those at the visitor's size. */
@@ -37,8 +39,6 @@ export interface Design extends Line {
   cost?: number;
   /** For a team whose measure is no percentage: the percentage of its tasks that are solved. */
   solved?: number;
-  /** The percentage of its work that the facts' `setback` befalls. */
-  setback?: number;
   /** The liars that harm other designs cannot act on it, so its results would flatter it. */
   ignoresLies?: boolean;
   /** Why its list in Compare does not rank it, as a text without a full stop. */
@@ -63,8 +63,6 @@ export interface Facts {
   cost?: MetricLabel;
   /** The number of tasks after which the measure ends a run, if it does. */
   taskLimit?: number;
-  /** What befalls some work although the measure looks good: "of operations time out". */
-  setback?: string;
   /** A violation is a model that diverges. */
   isLearning?: boolean;
   /** The labels of the faults that the visitor has added to an example, if they have moved its results. */

@@ -2,7 +2,7 @@
 import { cross, mean } from 'd3';
 import { type DesignResult, plainText, say, type Wording } from '../../content/examples/finding.ts';
 import { gains } from '../../content/examples/lines.ts';
-import { meanAt, outcomesAt } from '../curves/reading.ts';
+import { meanAt, resultAt } from '../curves/reading.ts';
 import { readFinding } from '../finding.ts';
 import { isBetter } from '../judge.ts';
 import { nameMeasure } from '../phrases.ts';
@@ -14,6 +14,7 @@ import { nameDesign, wordPlace } from './names.ts';
 import { rangeOf, wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
 import {
   wordEnd,
+  wordFailures,
   wordFaults,
   wordHiddenPrice,
   wordIgnoredLies,
@@ -23,6 +24,7 @@ import {
   wordUnranked,
   wordViolation,
 } from './warnings.ts';
+import { serveUnequally } from '../../analysis/statistics/leftOut.ts';
 
 const MAX_SENTENCES = 3;
 const MAX_CHARACTERS = 240;
@@ -68,7 +70,8 @@ function wordLargestGap(
 ): Wording | undefined {
   if (selected || ranked.length < 3) return undefined;
   const ends = [ranked[0], ranked[ranked.length - 1]];
-  const leads = (a: Design, b: Design): boolean => isBetter(outcomesAt(a, at), outcomesAt(b, at), rules);
+  const leads = (a: Design, b: Design): boolean => isBetter(resultAt(a, at), resultAt(b, at), rules);
+  if (serveUnequally(...ranked.map((one) => resultAt(one, at)))) return undefined;
   if (!leads(ends[0], better) && !leads(worse, ends[1])) return undefined;
   const format = topic.formatRoughly ?? topic.format;
   const means = ends.map((one) => meanAt(one, at) ?? NaN);
@@ -100,7 +103,7 @@ function goesBack(line: DesignResult, design: Design, { rules }: Facts): boolean
     ([far, near]) =>
       ((far.at < near.at && near.at <= turn) || (turn <= near.at && near.at < far.at)) &&
       Math.abs(far.mean - near.mean) > MAX_SETBACK * (high - low) &&
-      isBetter(outcomesAt(design, far.at), outcomesAt(design, near.at), rules),
+      isBetter(resultAt(design, far.at), resultAt(design, near.at), rules),
   );
 }
 
@@ -139,7 +142,12 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   const ranked = rankDesigns(facts);
   const compared = chooseCompared(facts, ranked);
   const contest = compared.length > 1 ? findContest(facts, compared) : undefined;
-  const failure = wordViolation(facts) ?? wordLack(facts);
+  const failing = facts.designs.filter((design) => lackAt(design, facts.at)?.isFailing);
+  const failures = dropEmpty([
+    wordViolation(facts) ?? wordLack(facts),
+    wordFailures(facts, [...new Set([...compared, ...failing])]),
+  ]);
+  const failure = failures.length > 0 ? join(failures) : undefined;
   if (compared.length === 0) {
     const sentences = failure ? [failure, wordOtherSizes(facts)] : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };

@@ -1,7 +1,6 @@
 /** Reads the facts of a general headline from a scenario's final curves. */
 import { least, sort, sum } from 'd3';
 import { withCosts } from '../../analysis/studies/scaling/costCurves.ts';
-import { meanOfQuantity } from '../../analysis/studies/scaling/quantity.ts';
 import { explainMissing, findShortfalls } from '../../analysis/studies/scaling/shortfalls.ts';
 import type { Finding } from '../../content/examples/finding.ts';
 import { finderOf } from '../../engine/contract/description.ts';
@@ -36,6 +35,7 @@ import {
   subjectOf,
 } from '../curves/reading.ts';
 import { explainUnrankedRun } from '../curves/unranked.ts';
+import { wordLeftOut } from '../../analysis/statistics/leftOut.ts';
 
 const TRAFFIC = ['world.sent', 'world.bytes'];
 
@@ -86,11 +86,13 @@ function topicOf(setup: ScalingSetup): Topic {
 /** Why a curve has no point at some of the sizes that were run. */
 function readLacks({ axis }: ScalingSetup, { variant, samples }: SimulatedCurve): Lack[] {
   const { measure, scenario } = variant;
+  const { failing } = findShortfalls(samples);
   return sort(samples, ({ at }) => at).flatMap((sample): Lack[] => {
-    const { missing, failing } = findShortfalls(measure, [sample]);
-    const failed = measure.failures?.label ?? 'runs';
+    const { missing } = findShortfalls([sample]);
     return [
-      ...failing.map(({ n, percent }) => ({ at: n, reason: `${Math.round(percent)}% of ${failed} fail` })),
+      ...failing
+        .filter(({ n }) => n === sample.at)
+        .map((point) => ({ at: point.n, reason: wordLeftOut(point) ?? '', isFailing: true })),
       ...missing.map(({ n, count, seeds }) => ({
         at: n,
         reason: explainMissing(measure, [sample], axis.path, Boolean(scenario.learner)),
@@ -141,10 +143,9 @@ function escapesLies({ catalog, variants }: ScalingSetup, variant: PlannedVarian
 
 function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Design {
   const { variant, samples } = curve;
-  const { measure, choice } = variant;
+  const { choice } = variant;
   const sample = samples.find((one) => one.at === at);
   const cost = costAxisOf(variant);
-  const setback = measure.setback && sample ? meanOfQuantity(measure.setback, sample) : NaN;
   // An alternative that is not running has no picture in which a violation could be seen.
   const violated = choice ? [] : samples.filter((one) => one.violated).map((one) => Number(one.at));
   return {
@@ -156,7 +157,6 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
     ignoresLies: escapesLies(setup, variant),
     unranked: explainUnrankedRun(setup, variant),
     solved: readSolved(curve, at),
-    setback: Number.isNaN(setback) ? undefined : setback,
   };
 }
 
@@ -245,7 +245,6 @@ export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]
     sparedSizes: listSparedSizes(setup, sizes),
     cost: costAxisOf(variants[0]),
     taskLimit: Number(setup.measure.set?.['environment.limit'] ?? 0),
-    setback: variants[0].measure.setback?.label,
     isLearning: Boolean(variants[0].scenario.learner),
     caveat: (curves.length === 1 ? findCaveat(setup, curves[0], at) : undefined) ?? noteReplacedStaff(setup),
   };

@@ -4,17 +4,16 @@ import { describeRange, roughen } from '../../analysis/studies/scaling/findings.
 import { asClause, inSentence } from '../../analysis/studies/sweep/format.ts';
 import { plainText, say, type Wording } from '../../content/examples/finding.ts';
 import { capitalize, formatPlotted, formatReading } from '../../document/format.ts';
-import { meanAt } from '../curves/reading.ts';
+import { meanAt, resultAt } from '../curves/reading.ts';
 import { lookAlike, wordMeasure } from '../phrases.ts';
 import { type Design, type Facts, type Lack, lackAt } from './facts.ts';
 import { asSentence, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
+import { listLeftOut } from '../../analysis/statistics/leftOut.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
 /** Nor are two teams whose percentages differ by more points than this. */
 const UNEQUAL_SUCCESS = 15;
-/** From this percentage on, a measure's setback is worth a sentence. */
-const HIGH_SETBACK = 50;
 
 /** " for Hub and Ring". What befalls all designs needs no name. */
 function wordAffected({ designs }: Facts, affected: readonly Design[]): Wording {
@@ -71,11 +70,31 @@ export function wordLack(facts: Facts): Wording | undefined {
   const { designs, topic, at, addedFaults } = facts;
   const lacks = designs.flatMap((design) => {
     const lack = lackAt(design, at);
-    return lack && !design.violations?.sizes.includes(at) ? [[design, lack] as const] : [];
+    return lack && !lack.isFailing && !design.violations?.sizes.includes(at) ? [[design, lack] as const] : [];
   });
   return lacks.length > 0
     ? say`${wordPlace(topic, at, addedFaults)}, ${listLacks(facts, lacks)}.`
     : undefined;
+}
+
+/** "At 8 agents, 79% of requests fail for Monolith and 0.5% for Microservices." Undefined if nothing needs saying. */
+export function wordFailures(facts: Facts, designs: readonly Design[]): Wording | undefined {
+  const { topic, at, addedFaults } = facts;
+  const measured = designs.filter(
+    (design) => meanAt(design, at) !== undefined || lackAt(design, at)?.isFailing,
+  );
+  const listed = listLeftOut(measured.map((design) => ({ ...resultAt(design, at), design })));
+  if (listed.length === 0) return undefined;
+  const place = wordPlace(topic, at, addedFaults);
+  const [first] = listed;
+  if (facts.designs.length === 1) return say`${place}, ${first.figure}.`;
+  const nameOf = (design: Design, i: number): Wording =>
+    i === 0 ? nameDesign(design) : nameRival(design, first.result.design);
+  const joinerOf = (i: number): string => (i === listed.length - 1 ? ' and ' : ', ');
+  const figures = listed.flatMap(
+    ({ result, figure }, i) => say`${i > 0 && joinerOf(i)}${figure} for ${nameOf(result.design, i)}`,
+  );
+  return say`${place}, ${figures}.`;
 }
 
 /** Where there are results, if no design has one at the visitor's size. */
@@ -103,9 +122,9 @@ function listFigures(designs: readonly Design[], figures: readonly string[], cla
     : say`${opening} for ${nameDesign(first)} and ${figures[1]} for ${nameRival(second, first)}`;
 }
 
-/** Lost work or a higher cost behind the results of the compared designs. */
+/** Unsolved tasks or a higher cost behind the results of the compared designs. */
 export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wording | undefined {
-  const { topic, at, cost, setback, taskLimit = 0 } = facts;
+  const { topic, at, cost, taskLimit = 0 } = facts;
   const place = `${wordPlace(topic, at)},`;
   const asShares = (values: number[]): string[] => values.map((value) => formatReading(value, '%'));
   const solved = designs.map((design) => design.solved ?? NaN);
@@ -115,9 +134,6 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
   if (most === 0) return say`${place} no task is solved.`;
   if (fewest < FEW_SOLVED || most - fewest > UNEQUAL_SUCCESS)
     return say`${place} ${most < FEW_SOLVED && 'only '}${listFigures(designs, asShares(solved), `of ${tasks} are solved`)}.`;
-  const setbacks = designs.map((design) => design.setback ?? 0);
-  if (Math.max(...setbacks) >= HIGH_SETBACK)
-    return say`${place} ${listFigures(designs, asShares(setbacks), setback)}.`;
   const costs = designs.flatMap((design) => design.cost || []);
   if (!cost || costs.length < 2 || lookAlike(costs[0], costs[1])) return undefined;
   const prices = costs.map((value) => formatPlotted(value, cost.unit, costs));

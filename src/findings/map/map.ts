@@ -3,6 +3,8 @@ import { max, min } from 'd3';
 import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import { formatPlotted } from '../../document/format.ts';
 import type { PointVerdict } from '../judge.ts';
+import { fallsShort, type Served } from '../../analysis/statistics/leftOut.ts';
+import type { Compared } from '../../analysis/studies/scaling/experiment.ts';
 
 export interface MapTick {
   label: string;
@@ -35,7 +37,7 @@ export interface MapDesign {
 }
 
 /** One design in one cell. `half` is the half-width of the mean's interval. Both are NaN if there is no result. */
-export interface MapResult {
+export interface MapResult extends Served {
   mean: number;
   half: number;
   seeds: number;
@@ -61,6 +63,8 @@ export interface CellPlace {
 
 export interface DesignMap {
   measure: Pick<SweepMetric, 'label' | 'unit' | 'better' | 'isNeutral'>;
+  /** Default: a result. */
+  compared?: Compared;
   designs: readonly MapDesign[];
   /** The design whose values are shaded. Absent: each cell has its winner's colour. */
   shaded?: number;
@@ -73,6 +77,13 @@ export interface DesignMap {
 }
 
 export const meanIn = ({ results }: MapCell, design: number): number => results[design]?.mean ?? NaN;
+
+/** The cells in which a design serves so much less than elsewhere on the map that its mean does not compare. */
+export function listFailing({ cells }: DesignMap, design: number): MapCell[] {
+  const measured = cells.flat().filter((cell) => !Number.isNaN(meanIn(cell, design)));
+  const results = measured.map((cell) => cell.results[design] ?? {});
+  return measured.filter((_, i) => fallsShort(results[i], results));
+}
 
 /** A design's mean as a reader is told it, in one unit with the results `among` which it stands. */
 export function formatMeanIn(

@@ -11,9 +11,12 @@ import {
   formatMeanIn,
   type Lead,
   leadIn,
+  listFailing,
   type MapCell,
   meanIn,
 } from './map.ts';
+import { nameLead } from '../judge.ts';
+import { describeLeftOut } from '../../analysis/statistics/leftOut.ts';
 
 /** A smaller ratio reads better as a percentage. */
 const MIN_FACTOR = 1.5;
@@ -23,6 +26,7 @@ export const NO_LEAD_TITLES: Readonly<Record<NoLead, string>> = {
   fail: 'Both fail',
   tie: 'Tie',
   close: 'Too close to call',
+  unequal: 'Unequal work served',
 };
 
 /** "31×", "12%", "39 points" or "0.4 s". */
@@ -33,10 +37,10 @@ export function formatLead({ measure: { unit } }: DesignMap, { own, rival, isRat
   return `${formatNumber((100 * Math.abs(own - rival)) / rival, 2)}%`;
 }
 
-/** What follows a lead: "better", unless the measure alone cannot say that. */
-export function nameAdvantage({ measure, mixesGuarantees }: DesignMap): string {
+/** What follows a lead: "faster", "cheaper" or "better", unless the measure alone cannot say that. */
+export function nameAdvantage({ measure, compared = 'result', mixesGuarantees }: DesignMap): string {
   const direction = measure.better === 'more' ? 'higher' : 'lower';
-  return mixesGuarantees || measure.isNeutral ? direction : 'better';
+  return mixesGuarantees || measure.isNeutral ? direction : nameLead(compared, measure)[0].toLowerCase();
 }
 
 function describeVerdict(map: DesignMap, cell: MapCell): string {
@@ -66,7 +70,8 @@ export function describeCell(map: DesignMap, { row, column }: CellPlace): string
       : formatMeanIn(map, cell, design, cell.results);
     return (designs.length > 1 ? `${figure} for ${label}` : figure) + wordRanWith(cell.results[design]);
   });
-  return `${where} ${measure.label}: ${means.join(', ')}. ${describeVerdict(map, cell)}`.trim();
+  const leftOut = describeLeftOut(designs.map(({ label }, i) => ({ ...cell.results[i], name: label })));
+  return `${where} ${leftOut ? `${leftOut}. ` : ''}${measure.label}: ${means.join(', ')}. ${describeVerdict(map, cell)}`.trim();
 }
 
 /** "Mean of 6 runs", with the key to the shades. */
@@ -75,6 +80,8 @@ export function describeShades(map: DesignMap, hasHalfwayGap: boolean): string {
   const seeds = max(cells.flat(), ({ results }) => max(results, (result) => result?.seeds)) ?? 0;
   const basis = seeds > 1 ? `Mean of ${seeds} runs` : 'One run';
   if (hasHalfwayGap) return `${basis}; the line is at 50%`;
+  if (shaded !== undefined && listFailing(map, shaded).length > 0)
+    return `${basis}; grey: less work is served`;
   if (shaded !== undefined) return `${basis}; deeper is ${nameAdvantage(map)}`;
   const hasGrey = cells.flat().some(({ verdict }) => verdict && verdict.kind !== 'winner');
   if (hasGrey) return `${basis}; grey: no clear ${measure.isNeutral ? 'lead' : 'winner'}`;
@@ -83,9 +90,10 @@ export function describeShades(map: DesignMap, hasHalfwayGap: boolean): string {
 
 function describeRange(map: DesignMap, column: number, design: number): Wording {
   const { rows, cells, designs } = map;
+  const failing = listFailing(map, design);
   const values = cells
     .map((row, i) => ({ mean: meanIn(row[column], design), cell: row[column], tick: rows.ticks[i] }))
-    .filter(({ mean }) => !Number.isNaN(mean));
+    .filter(({ mean, cell }) => !Number.isNaN(mean) && !failing.includes(cell));
   const extremes = [least(values, ({ mean }) => mean), greatest(values, ({ mean }) => mean)];
   const among = extremes.map((end) => end?.cell.results[design]);
   const ends = extremes.flatMap((end) => {
@@ -93,7 +101,10 @@ function describeRange(map: DesignMap, column: number, design: number): Wording 
     const setting = rows.isList ? end.tick.value : `${rows.label}: ${end.tick.label}`;
     return `${formatMeanIn(map, end.cell, design, among)}${wordRanWith(end.cell.results[design])} (${setting})`;
   });
-  if (ends.length === 0) return say`there is no result`;
+  if (ends.length === 0)
+    return cells.some((row) => failing.includes(row[column]))
+      ? say`too little of the work is served`
+      : say`there is no result`;
   const subject = designs.length > 1 && say` for ${named(designs[design])}`;
   return say`the result${subject} ranges from ${ends[0]} to ${ends[1]}`;
 }

@@ -9,15 +9,20 @@ import { chartMetric } from './chartMetric.ts';
 import { curveOf } from './lines.ts';
 import { metricOfChart, RATE_PREFIX } from '../../document/presentation.ts';
 import { combineReadings, type Figure, missingFigure, readSeed } from './figure.ts';
+import type { MetricInfo } from '../../engine/contract/frame.ts';
+import type { Compared } from '../../analysis/studies/scaling/experiment.ts';
+import { readLeftOut, type Served } from '../../analysis/statistics/leftOut.ts';
+
+type Described = Pick<MetricInfo, 'label' | 'unit' | 'better' | 'kind' | 'leavesOut'>;
 
 export interface SeedResults {
   read(chart: string): Figure;
-  describe(chart: string): { label: string; unit: string; better?: 'more' | 'less' } | undefined;
+  describe(chart: string): Described | undefined;
   during?(from: number, to: number): SeedResults;
   when?(...args: Parameters<Reading['when']>): SeedResults;
   curve?: { target?: number };
   /** The chart whose value the experiment plots as it is, if there is one, with the measure's name and rules. */
-  measure?: { chart: string; label: string; rules: Rules; target: Scores['target'] };
+  measure?: { chart: string; label: string; rules: Rules; compared: Compared; target: Scores['target'] };
   hasFailed?: boolean;
   /** The second at which the runs were stopped, unless some had ended by themselves. */
   deadline?: number;
@@ -27,6 +32,10 @@ export interface SeedResults {
 export const SAFETY_VIOLATED = 'world.broken';
 
 export const noResults: SeedResults = { read: () => missingFigure, describe: () => undefined };
+
+/** The work that a chart's value leaves out in these runs. */
+export const leftOutIn = (results: SeedResults, chart: string): Served['leftOut'] =>
+  readLeftOut(results.describe(chart)?.leavesOut, (id) => results.read(id).value);
 
 interface Period {
   horizon: number;

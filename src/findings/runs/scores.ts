@@ -7,7 +7,9 @@ import { chartOfRun, chartsOf, mainFigureOf } from '../../document/presentation.
 import { formatReading } from '../../document/format.ts';
 import { nameDeadline } from '../moment.ts';
 import { markWinner, type Scores } from '../scores.ts';
-import type { SeedResults } from './results.ts';
+import { leftOutIn, type SeedResults } from './results.ts';
+import { noteLeftOut } from '../../analysis/statistics/leftOut.ts';
+import { comparedBy } from '../../analysis/studies/scaling/experiment.ts';
 
 /** One run's final value of a metric, which a sentence has written. */
 export interface Quote {
@@ -44,19 +46,23 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   if (figures.some(({ value }) => !Number.isFinite(value))) return undefined;
 
   const { unit, better } = metric;
-  const { label, rules, target } =
+  const { label, rules, compared, target } =
     results[0].measure?.chart === chart
       ? results[0].measure
       : {
           label: document.display?.labels?.[chart] ?? metric.label,
           rules: { better: better ?? 'more', isNeutral: !better, isPercent: unit === '%' },
+          compared: comparedBy(metric),
           target: undefined,
         };
-  const outcomes = figures.map(({ bySeed = [] }) => (bySeed.every(Number.isFinite) ? bySeed : []));
+  const judged = figures.map(({ bySeed = [] }, run) => ({
+    outcomes: bySeed.every(Number.isFinite) ? bySeed : [],
+    leftOut: leftOutIn(results[run], chartOfRun(document, run, chart)),
+  }));
   // Runs that differ only along the curve's axis are one design, so none of them wins.
   const axis = document.view.scaling?.against ?? 'agents';
   const isContest = contrastOf(catalog, document).some((path) => path !== axis);
-  const marks = isContest ? markWinner(outcomes, rules) : [];
+  const marks = isContest ? markWinner(judged, rules, compared) : [];
   return {
     label,
     unit,
@@ -64,6 +70,10 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
     seeds,
     moment: results.every(({ deadline }) => deadline) ? nameDeadline(unit, results[0].deadline) : undefined,
     target,
-    runs: figures.map(({ value }, run) => ({ figure: formatReading(value, unit), mark: marks[run] })),
+    runs: figures.map(({ value }, run) => ({
+      figure: formatReading(value, unit),
+      leftOut: noteLeftOut(judged[run]),
+      mark: marks[run],
+    })),
   };
 }

@@ -2,6 +2,7 @@
  * Writes the result sentence. A statement is a template that reads the runs' results through one `Reading` per run.
  * This file chooses the statement, and passes over one that quotes a missing value.
  */
+import { greatest } from 'd3';
 import { exampleOf, originalOf } from '../../document/links/exampleLink.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
@@ -24,9 +25,15 @@ import { isAltered } from '../../document/settle.ts';
 import type { Scores } from '../scores.ts';
 import { stateMetric } from './anyMetric.ts';
 import type { Figure } from './figure.ts';
-import { noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
+import { leftOutIn, noResults, type SeedResults, SAFETY_VIOLATED } from './results.ts';
 import { type Quote, scoreQuotes } from './scores.ts';
 import type { Snapshot } from './snapshot.ts';
+import {
+  describeLeftOut,
+  percentLeftOut,
+  type Served,
+  serveUnequally,
+} from '../../analysis/statistics/leftOut.ts';
 
 interface Evidence {
   catalog: Catalog;
@@ -114,7 +121,7 @@ export function describeStop({ catalog, document, results, seeds }: Evidence): s
 }
 
 /** A figure that a statement has read. Only a final value that it has written has a `source`. */
-type QuotedFigure = Figure & { source?: Quote };
+type QuotedFigure = Figure & Served & { run: number; chart: string; source?: Quote };
 
 /** `value` and `text` add their figure to `quoted`, since a template does not declare which it needs. */
 function createReading(
@@ -129,8 +136,9 @@ function createReading(
   const unit = (chart: string): string | undefined =>
     results.describe(chartOfRun(document, run, chart))?.unit;
   const derive = (part = noResults): Reading => createReading(evidence, run, part, quoted);
-  function quote(figure: QuotedFigure): number {
-    quoted.push(figure);
+  const leftOut = (chart: string): Served['leftOut'] => leftOutIn(results, chartOfRun(document, run, chart));
+  function quote(chart: string, figure: Figure & Pick<QuotedFigure, 'source'>): number {
+    quoted.push({ ...figure, run, chart, leftOut: leftOut(chart) });
     return figure.value;
   }
   return {
@@ -145,10 +153,11 @@ function createReading(
     architecture: spec.scenario.architecture?.id,
     has: (chart) => Number.isFinite(read(chart).value),
     isCharted: (chart) => chartsOf(catalog, document).includes(chart),
-    value: (chart) => quote(read(chart)),
+    value: (chart) => quote(chart, read(chart)),
     unit,
     margin: (chart) => read(chart).margin,
     bySeed: (chart) => read(chart).bySeed ?? [],
+    leftOut,
     shortage(chart) {
       // `count` is the number of samples, or NaN for a metric that does not count them.
       const { value, count } = read(chart);
@@ -158,12 +167,34 @@ function createReading(
     text(chart, value) {
       const source = results === evidence.results[run] ? { run, chart } : undefined;
       const figure = { ...read(chart), ...(value === undefined ? { source } : { value }) };
-      return keepTogether(formatReading(quote(figure), unit(chart)));
+      return keepTogether(formatReading(quote(chart, figure), unit(chart)));
     },
     during: (from, to) => derive(results.during?.(from, to)),
     when: (metric, level) => derive(results.when?.(metric, level)),
     curve: results.curve,
   };
+}
+
+/**
+ * The work that a statement's figures leave out, as a sentence, and whether their runs serve unequal shares. A statement
+ * that quotes the share itself needs no such sentence.
+ */
+function readFailures(
+  { catalog, document, results }: Evidence,
+  quoted: readonly QuotedFigure[],
+): { text?: string; areUnequal: boolean } {
+  const { chart } = greatest(quoted, percentLeftOut) ?? {};
+  if (chart === undefined) return { areUnequal: false };
+  const { labels } = lineupOf(catalog, document);
+  const figures = [
+    ...new Map(quoted.filter((one) => one.chart === chart).map((one) => [one.run, one])).values(),
+  ];
+  const named = figures
+    .filter(({ run }) => run < labels.length)
+    .map(({ run, leftOut }) => ({ leftOut, name: `“${labels[run]}”` }));
+  const share = results[0].describe(chart)?.leavesOut?.metric;
+  const clause = quoted.some((one) => one.chart === share) ? undefined : describeLeftOut(named);
+  return { text: clause && `${clause}.`, areUnequal: serveUnequally(...figures) };
 }
 
 /**
@@ -189,15 +220,19 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
     const stated = statement === own ? results : results.slice(0, 1 + document.pinned.length);
     const said = statement?.(...stated.map((one, run) => createReading(evidence, run, one, quoted)));
     if (!said || !quoted.every(({ value }) => Number.isFinite(value))) continue;
-    const { verdict, facts: stem } = asConclusion(said);
+    const { verdict: claimed, facts: stem } = asConclusion(said);
+    const failures = readFailures(evidence, quoted);
+    const verdict = failures.areUnequal ? undefined : claimed;
+    const word = (conclusion: Conclusion, condition?: string): string =>
+      [failures.text, wordConclusion(conclusion, condition)].filter(Boolean).join(' ');
     const facts = hasAssumedKinds(document.scenario) ? `${stem} (assumed)` : stem;
     // A figure without a span, such as a total, carries on through a change. Most means start again.
     const isMixed = wasChanged && quoted.some(({ span, spansChange }) => spansChange || !span);
-    if (!isMixed && moment) return { text: wordConclusion({ verdict, facts }) };
+    if (!isMixed && moment) return { text: word({ verdict, facts }) };
     if (!isMixed && seeds > 1) {
       const sources = quoted.flatMap(({ source }) => source ?? []);
       return {
-        text: wordConclusion({ verdict, facts }, faults && `with ${faults}`),
+        text: word({ verdict, facts }, faults && `with ${faults}`),
         scores: scoreQuotes(evidence, sources),
       };
     }
@@ -206,7 +241,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
     const readsEnd = seeds === 1 && !moment && quoted.length > 0 && !isScripted;
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so the sentence gets a deadline.
-    return { text: wordConclusion({ facts }, readsEnd ? 'By the end of this run' : scope) };
+    return { text: word({ facts }, readsEnd ? 'By the end of this run' : scope) };
   }
   return { text: '' };
 }

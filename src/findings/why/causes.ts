@@ -42,9 +42,10 @@ export function findRanked({ changes }: Ranking, change: Change): RankedChange {
 export function findWinner(trials: readonly (Trial | undefined)[], rules: Rules): number | undefined {
   if (rules.isNeutral) return undefined;
   const seeds = Math.min(...trials.map((trial) => trial?.outcomes.length ?? 0));
-  const results = trials.map((trial) =>
-    trial && isComplete(trial) ? trial.outcomes.slice(0, seeds).map(Number) : [],
-  );
+  const results = trials.map((trial) => ({
+    outcomes: trial && isComplete(trial) ? trial.outcomes.slice(0, seeds).map(Number) : [],
+    leftOut: trial?.leftOut,
+  }));
   const verdict = judgePoint(results, rules);
   return verdict?.kind === 'winner' ? verdict.line : undefined;
 }

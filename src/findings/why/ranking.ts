@@ -5,6 +5,7 @@ import { PERCENT_MARGIN } from '../../analysis/statistics/relation.ts';
 import type { Change } from '../../document/changes.ts';
 import type { Rules } from '../judge.ts';
 import type { Trial } from './trials.ts';
+import { serveUnequally } from '../../analysis/statistics/leftOut.ts';
 
 /** A clear effect reaches this share of the gap. */
 const MIN_SHARE = 0.1;
@@ -107,12 +108,14 @@ export function rankChanges(
     const effects = pairs.flatMap(([first, second]) => compare(first, second) ?? []);
     const effect = direction * (mean(effects, (one) => one.mean) ?? 0);
     const isLarge = Math.abs(effect) >= (isGapClear ? MIN_SHARE * gap : margin);
-    // A change that keeps runs from finishing is not harmless, even where another one makes up for it.
-    const stopsRuns = basis === 'mean' && pairs.some(([first, second]) => finishUnequally(first, second));
+    // A change that keeps runs from finishing, or work from being served, is not harmless, even where another one makes up for it.
+    const stopsWork =
+      basis === 'mean' &&
+      pairs.some(([first, second]) => finishUnequally(first, second) || serveUnequally(first, second));
     return {
       ...tried,
       effect,
-      isClear: (isLarge && effects.some(excludesZero)) || stopsRuns,
+      isClear: (isLarge && effects.some(excludesZero)) || stopsWork,
       added: findClearEffect(now, undone),
       isClearAlone: findClearEffect(alone, before) !== undefined,
     };

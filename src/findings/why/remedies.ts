@@ -16,6 +16,7 @@ import {
   type TrialRunner,
   type TrialSetup,
 } from './trials.ts';
+import { percentLeftOut, servesLess, serveUnequally } from '../../analysis/statistics/leftOut.ts';
 
 const MAX_OFFERED = 2;
 const DURATION = 'world.seconds';
@@ -55,8 +56,13 @@ const finishedShare = (trial: Trial): number => countFinished(trial) / trial.out
 const scoreOf = (trial: Trial, { better }: Rules): number =>
   (better === 'more' ? 1 : -1) * meanOf(listResults(trial));
 
+/** Whether a trial serves enough of the work that the present leaves out to be a remedy, whatever its mean. */
+const servesMore = (trial: Trial, now: Trial): boolean =>
+  isComplete(trial) && percentLeftOut(now) - percentLeftOut(trial) >= MIN_POINTS;
+
 /** Whether the visitor's changes have clearly made the result worse. */
 export function hasDoneHarm({ before, now, basis, isGapClear }: Ranking, rules: Rules): boolean {
+  if (basis === 'mean' && serveUnequally(now, before)) return servesLess(now, before);
   if (!isGapClear || rules.isNeutral) return false;
   if (basis === 'finished') return finishedShare(now) < finishedShare(before);
   return scoreOf(now, rules) < scoreOf(before, rules);
@@ -70,8 +76,13 @@ export function findUndoing(
   const helps = (trial: Trial): boolean =>
     basis === 'finished'
       ? finishedShare(trial) > finishedShare(now)
-      : !rules.isNeutral && isComplete(trial) && scoreOf(trial, rules) > scoreOf(now, rules);
-  const best = changes.find(({ added, undone }) => added !== undefined && undone && helps(undone));
+      : !rules.isNeutral &&
+        isComplete(trial) &&
+        !servesLess(trial, now) &&
+        scoreOf(trial, rules) > scoreOf(now, rules);
+  const best = changes.find(
+    ({ added, undone }) => undone && (servesMore(undone, now) || (added !== undefined && helps(undone))),
+  );
   if (!best?.undone) return undefined;
   const scenario = undoChanges(catalog, [present, start], [best.change]);
   return { label: best.change.undoneLabel, scenario, trial: best.undone };
@@ -79,7 +90,7 @@ export function findUndoing(
 
 function finishesMoreOften(trial: Trial, now: Trial): boolean {
   const [a, b] = [trial, now].map(({ outcomes }) => outcomes.map((value) => (value === null ? 0 : 100)));
-  return isBetter(a, b, { better: 'more', isPercent: true });
+  return isBetter({ outcomes: a }, { outcomes: b }, { better: 'more', isPercent: true });
 }
 
 /** A remedy with unfinished runs has no mean that could gain. */
@@ -94,7 +105,7 @@ function gainsEnough(trial: Trial, now: Trial, before: Trial | undefined, rules:
 /** Over the seeds in which the present has a result. `trial` must have one in all. */
 function leads(trial: Trial, now: Trial, rules: Rules): boolean {
   const paired = listResults(trial).filter((_, seed) => now.outcomes[seed] !== null);
-  return isBetter(paired, listResults(now), rules);
+  return isBetter({ ...trial, outcomes: paired }, { ...now, outcomes: listResults(now) }, rules);
 }
 
 /** A storm of messages can use up a run's events in its first moments. It then has no values, not even a duration. */
@@ -116,7 +127,9 @@ interface RemedyTester {
 
 /** Positive if the first remedy is the better one. */
 const compareRemedies = (a: Remedy, b: Remedy, rules: Rules): number =>
-  finishedShare(a.trial) - finishedShare(b.trial) || scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
+  finishedShare(a.trial) - finishedShare(b.trial) ||
+  Number(servesLess(b.trial, a.trial)) - Number(servesLess(a.trial, b.trial)) ||
+  scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
 
 /** The best first. */
 export const rankRemedies = (remedies: readonly Remedy[], rules: Rules): Remedy[] =>
@@ -135,7 +148,8 @@ async function prepareTester(
   const now = isComplete(usual) ? usual : ((await run(present, moreSeeds)) ?? usual);
 
   async function helps(scenario: Scenario, trial: Trial): Promise<boolean> {
-    if (finishesMoreOften(trial, now)) return true;
+    if (countFinished(now) > 0 && servesLess(trial, now)) return false;
+    if (finishesMoreOften(trial, now) || servesMore(trial, now)) return true;
     if (!gainsEnough(trial, now, before, rules)) return false;
     if (leads(trial, now, rules)) return true;
     // On a curve's few seeds a real gain may be in doubt, and the page would then say that nothing helps.

@@ -128,8 +128,8 @@ it.each([
 ])('counts %j missing results of %j', (counts, seeds, text) => {
   const missing = counts.map((count, i) => ({ n: i + 4, count, seeds: seeds[i] }));
   const failing = [
-    { n: 2, percent: 10 },
-    { n: 4, percent: 30 },
+    { n: 2, leftOut: { percent: 10, clause: 'of runs fail' } },
+    { n: 4, leftOut: { percent: 30, clause: 'of runs fail' } },
   ];
   expect(describeShortfalls({ missing, failing }, sizes, subject, 'it hangs')).toBe(
     `With 2 agents and 4 agents, 10% to 30% of runs fail. With 4 to 5 agents, it hangs (${text}).`,

@@ -285,7 +285,7 @@ describe('a breakdown', () => {
       ...measure,
       per: 'world.n',
       mechanisms: [mechanism],
-      failures: { label: '', metric: 'world.f' },
+      leavesOut: { metric: 'world.f', clause: '' },
     };
     const capacity = { ...breakdown, isCapacity: true };
     expect(causeMetrics([breakdown, capacity], own).join(' ').replaceAll('world.', '')).toBe(

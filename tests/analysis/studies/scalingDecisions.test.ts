@@ -81,18 +81,19 @@ describe('the trend', () => {
   });
 });
 
-it('leaves out points at which a seed has no result or much work fails', () => {
-  const failing = { ...measure, failures: { label: 'runs', metric: 'environment.failed' } } as const;
+it('leaves out points at which a seed has no result or far more work fails than elsewhere', () => {
+  const failing = { ...measure, leavesOut: { metric: 'environment.failed', clause: 'of runs fail' } };
   const samples = [
-    { at: 2, outcomes: [1, 2], failed: 4 },
-    { at: 4, outcomes: [1, 2], failed: 6 },
+    { at: 2, outcomes: [1, 2], failed: 20 },
+    { at: 3, outcomes: [1, 2], failed: 24 },
+    { at: 4, outcomes: [1, 2], failed: 26 },
     { at: 8, outcomes: [1, null], failed: 0 },
   ].map(({ at, outcomes, failed }) =>
     deriveSample(failing, { design: '', at, outcomes, means: { 'environment.failed': failed } }, at),
   );
-  expect(soundSamples(failing, samples).map(({ at }) => at)).toEqual([2]);
-  expect(findShortfalls(failing, samples)).toEqual({
-    failing: [{ n: 4, percent: 6 }],
+  expect(soundSamples(samples).map(({ at }) => at)).toEqual([2, 3]);
+  expect(findShortfalls(samples)).toEqual({
+    failing: [{ n: 4, leftOut: { percent: 26, clause: 'of runs fail' } }],
     missing: [{ n: 8, count: 1, seeds: 2 }],
   });
 });

@@ -238,7 +238,7 @@ it.each<[[number, number, number][], number[], string]>([
 ])('counts the missing seeds %j and the failures %j', (missing, percents, sentence) => {
   const shortfalls = {
     missing: missing.map(([n, count, seeds]) => ({ n, count, seeds })),
-    failing: percents.map((percent, i) => ({ n: i + 1, percent })),
+    failing: percents.map((percent, i) => ({ n: i + 1, leftOut: { percent, clause: 'of runs fail' } })),
   };
   expect(describeShortfalls(shortfalls, [1, 2, 3], subject, 'no read finishes')).toBe(sentence);
 });

@@ -59,7 +59,9 @@ it.each(tunable)(
     const shown = await Promise.all(designs.map(measure));
     const tuned = await Promise.all(designs.map(async (scenario) => measure(await tune(scenario))));
     const findWinner = (results: number[][]): number =>
-      results.findIndex((one) => results.every((other) => other === one || isBetter(one, other, rules)));
+      results.findIndex((one) =>
+        results.every((other) => other === one || isBetter({ outcomes: one }, { outcomes: other }, rules)),
+      );
     const winner = findWinner(shown);
     const leadIn = (results: number[][]): number =>
       Math.min(

@@ -64,7 +64,7 @@ const marginOf = ({ measure }: Case, a: number, b: number): number =>
   measure.isPercent ? 2 : 0.1 * Math.min(a, b);
 const isAbout = (said: string, value: number): boolean => Math.abs(toNumber(said) / value - 1) < 0.051;
 const winsOf = ({ lines, measure }: Case, a: string, b: string): number[] =>
-  SIZES.filter((_, i) => isBetter(lines[a][i], lines[b][i], measure));
+  SIZES.filter((_, i) => isBetter({ outcomes: lines[a][i] }, { outcomes: lines[b][i] }, measure));
 const hasNoLead = (one: Case): boolean => [...winsOf(one, 'A', 'B'), ...winsOf(one, 'B', 'A')].length === 0;
 /** The line that a sentence without names describes. */
 const subjectOf = ({ lines, text }: Case): string => ('B' in lines ? text[0] : 'A');

@@ -383,12 +383,8 @@ describe('warnings', () => {
     expect(priced(11)).not.toContain('cost');
   });
 
-  it('say if a quick team solves little, or most work is lost', () => {
+  it('say if a quick team solves little', () => {
     expect(headlineOf(time, [{ ...a, solved: 12 }])).toMatch(/ At 2 agents, only 12% of tasks are solved\.$/);
-    const setback = 'of operations time out';
-    expect(headlineOf(time, [{ ...a, setback: 70 }, b], { setback })).toMatch(
-      / At 2 agents, 70% of operations time out for A and 0% for B\.$/,
-    );
   });
 
   it('take the place of the trend rather than make a fourth sentence', () => {

@@ -51,7 +51,7 @@ describe('an offered remedy', () => {
       (await fresh.setup.run(fresh.runner, scenario, { seeds: 24 }))!.outcomes.map((one) => one ?? NaN);
     const now = await rerun(setup.present);
     for (const { label, scenario } of offered)
-      expect(isBetter(await rerun(scenario), now, setup.rules), label).toBe(true);
+      expect(isBetter({ outcomes: await rerun(scenario) }, { outcomes: now }, setup.rules), label).toBe(true);
   });
 
   it.each([

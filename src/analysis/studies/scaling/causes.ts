@@ -138,7 +138,7 @@ export const causeMetrics = (breakdowns: readonly Breakdown[], measure: ScalingM
   ...new Set([
     ...filterApplicable(breakdowns, measure).flatMap((one) => termsOf(one, measure).flat().map(recordedName)),
     ...(measure.mechanisms ?? []).flatMap((one) => [one, one.when ?? one].map(recordedName)),
-    ...[measure.failures, measure.setback].flatMap((one) => (one ? recordedName(one) : [])),
+    ...(measure.leavesOut ? [measure.leavesOut.metric] : []),
     BUSIEST_SHARE,
   ]),
 ];
@@ -194,7 +194,7 @@ export function countBreakdowns(
   measure: ScalingMeasure,
   samples: readonly MeasuredSample[],
 ): Parts[] {
-  const sound = soundSamples(measure, samples);
+  const sound = soundSamples(samples);
   const isOwn = ({ id }: Parts): boolean => id === measure.breakdown;
   return filterApplicable(breakdowns, measure)
     .flatMap((breakdown) => countBreakdown(breakdown, measure, sound) ?? [])
@@ -314,7 +314,7 @@ export interface DesignRuns {
 
 /** The declared mechanisms that are at work in these runs along the axis `path`. */
 function mechanismsAtWork({ measure, shape, samples }: DesignRuns, path: string): MechanismCause[] {
-  const sound = soundSamples(measure, samples);
+  const sound = soundSamples(samples);
   const last = sound.at(-1);
   // `when` sets limits that another quantity must keep at the curve's last point.
   const applies = ({ against = 'agents', explains, when }: Mechanism): boolean =>

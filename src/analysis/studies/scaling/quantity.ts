@@ -2,9 +2,10 @@
  * Derives a quantity that a module declares for the Scaling view, such as messages per agent, from the metrics that
  * a study records. The measure is the quantity that is plotted; others explain it.
  */
-import type { Quantity } from '../../../engine/contract/scaling.ts';
+import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import type { Sample } from '../sweep/sweep.ts';
+import { readLeftOut, type Served } from '../../statistics/leftOut.ts';
 
 type Derivation = Omit<Quantity, 'label' | 'unit'>;
 
@@ -21,16 +22,27 @@ export function deriveValue(
 }
 
 /** The runs of one design at one axis value, with their outcomes in the measure's unit. */
-export interface MeasuredSample extends Sample {
+export interface MeasuredSample extends Sample, Served {
   agents: number;
 }
 
-export const deriveSample = (measure: Derivation, sample: Sample, agents: number): MeasuredSample => ({
+/** What a measure or a metric leaves out in these runs. */
+export const leftOutOf = (
+  { leavesOut }: Pick<ScalingMeasure, 'leavesOut'>,
+  { means }: Pick<Sample, 'means'>,
+): Served['leftOut'] => readLeftOut(leavesOut, (id) => means[id] ?? Number.NaN);
+
+export const deriveSample = (
+  measure: Derivation & Pick<ScalingMeasure, 'leavesOut'>,
+  sample: Sample,
+  agents: number,
+): MeasuredSample => ({
   ...sample,
   agents,
   // A part or a mechanism may be the measure's own metric, which a study records only once.
   means: { [recordedName(measure)]: meanOf(sample.outcomes.map(Number)), ...sample.means },
   outcomes: sample.outcomes.map((value) => (value === null ? null : deriveValue(measure, value, agents))),
+  leftOut: leftOutOf(measure, sample),
 });
 
 /** The mean of a secondary quantity, or NaN if it was not recorded. */

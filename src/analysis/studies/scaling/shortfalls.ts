@@ -1,30 +1,30 @@
 /**
- * Finds the points of a scaling curve from which nothing may be concluded, because some runs gave no result or too
- * much of their work failed. A sample holds the runs at one axis value, `at`.
+ * Finds the points of a scaling curve from which nothing may be concluded, because some runs gave no result or they
+ * serve far less than others. A sample holds the runs at one axis value, `at`.
  */
 import type { ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import { isFinished } from './curve.ts';
-import { type MeasuredSample, meanOfQuantity } from './quantity.ts';
-
-/** More failed work than this percentage distorts a measure, because what fails ends early. */
-const MAX_FAILED = 5;
+import type { MeasuredSample } from './quantity.ts';
+import { fallsShort, type Served } from '../../statistics/leftOut.ts';
 
 export interface Shortfalls {
   /** Axis values at which `count` of the `seeds` that were run have no result. */
   missing: { n: number; count: number; seeds: number }[];
-  /** Axis values with results, at which too much of the work failed. */
-  failing: { n: number; percent: number }[];
+  /** Axis values with results that serve far less than others of the curve. */
+  failing: ({ n: number } & Served)[];
 }
 
-const failedPercent = ({ failures }: ScalingMeasure, sample: MeasuredSample): number =>
-  failures ? meanOfQuantity(failures, sample) : 0;
-
-export const isFailing = (measure: ScalingMeasure, sample: MeasuredSample): boolean =>
-  isFinished(sample) && failedPercent(measure, sample) > MAX_FAILED;
+/** The samples with a result that are no part of the curve's trend, in ascending order. */
+export function failingSamples(samples: readonly MeasuredSample[]): MeasuredSample[] {
+  const finished = ascending(samples).filter(isFinished);
+  return finished.filter((sample) => fallsShort(sample, finished));
+}
 
 /** The samples that conclusions may rest on, in ascending order. */
-export const soundSamples = (measure: ScalingMeasure, samples: readonly MeasuredSample[]): MeasuredSample[] =>
-  ascending(samples).filter((sample) => isFinished(sample) && !isFailing(measure, sample));
+export function soundSamples(samples: readonly MeasuredSample[]): MeasuredSample[] {
+  const finished = ascending(samples).filter(isFinished);
+  return finished.filter((sample) => !fallsShort(sample, finished));
+}
 
 const ascending = (samples: readonly MeasuredSample[]): MeasuredSample[] =>
   samples.toSorted((a, b) => (a.at ?? 0) - (b.at ?? 0));
@@ -52,13 +52,11 @@ export function explainMissing(
 const countMissing = ({ outcomes }: MeasuredSample): number =>
   outcomes.filter((outcome) => outcome === null).length;
 
-export function findShortfalls(measure: ScalingMeasure, samples: readonly MeasuredSample[]): Shortfalls {
+export function findShortfalls(samples: readonly MeasuredSample[]): Shortfalls {
   return {
     missing: ascending(samples)
       .filter((sample) => !isFinished(sample))
       .map((sample) => ({ n: sample.at ?? 0, count: countMissing(sample), seeds: sample.outcomes.length })),
-    failing: ascending(samples)
-      .filter((sample) => isFailing(measure, sample))
-      .map((sample) => ({ n: sample.at ?? 0, percent: failedPercent(measure, sample) })),
+    failing: failingSamples(samples).map(({ at, leftOut }) => ({ n: at ?? 0, leftOut })),
   };
 }

@@ -13,6 +13,7 @@ import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import { capitalize, formatFigure, formatTime, isPlural } from '../../../document/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
+import { noteLeftOut, readLeftOut } from '../../../analysis/statistics/leftOut.ts';
 
 /** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
 const TREND_TIMES = [0.6, 0.8, 1];
@@ -159,12 +160,15 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const isMissing = !isCatchingUp && (isDown || Number.isNaN(figure.value));
   const lack = figure.count > 0 ? 'too few results yet' : 'no result yet';
   const reason = isDown ? 'every agent is down' : lack;
-  const measure = words.filter(Boolean).join(' ');
+  const leftOut = noteLeftOut({
+    leftOut: readLeftOut(metric.leavesOut, (id) => snapshot.read(run, id).value),
+  });
+  const measure = `${words.filter(Boolean).join(' ')}${leftOut ? `, but ${leftOut}` : ''}`;
   return {
     absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
     value: formatFigure(isDown || isCatchingUp ? NaN : figure.value, unit),
     measure,
-    title: isMissing ? undefined : capitalize(measure),
+    title: isMissing || leftOut ? undefined : capitalize(measure),
     method: method.filter(Boolean).join(', '),
     isStale: figure.isStale || Boolean(snapshot.isProvisional),
     hasBefore,

@@ -67,12 +67,14 @@ export function describeHeader(
   const moment = missingMoment(name, scores.moment);
   const basis = moment ? `, mean ${moment}` : ', on average';
   const assumed = hasAssumedKinds(scenario) ? ' (assumed)' : '';
+  // A figure with words of its own shares no heading with the others.
+  const own = score.lack ?? (score.leftOut && `${name}${assumed}, but ${score.leftOut}`);
   return {
     ...common,
-    title: score.lack ? undefined : `${capitalize(labelScore(scores, snapshot, main))}${assumed}`,
-    basis: score.lack ? undefined : basis,
+    title: own ? undefined : `${capitalize(labelScore(scores, snapshot, main))}${assumed}`,
+    basis: own ? undefined : basis,
     value: isUnitRepeated ? score.figure.replace(` ${scores.unit}`, '') : score.figure,
-    measure: score.lack ?? `${name}${assumed}${basis}`,
+    measure: own ?? `${name}${assumed}${basis}`,
     method: `${scores.label}, mean of ${scores.seeds} finished runs with these settings`,
     mark: isStale ? undefined : score.mark,
   };

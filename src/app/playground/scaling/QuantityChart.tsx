@@ -1,7 +1,11 @@
 import type { ReactNode } from 'react';
-import type { Quantity } from '../../../engine/contract/scaling.ts';
-import { finishedSamples } from '../../../analysis/studies/scaling/curve.ts';
-import { type MeasuredSample, meanOfQuantity } from '../../../analysis/studies/scaling/quantity.ts';
+import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
+import {
+  leftOutOf,
+  type MeasuredSample,
+  meanOfQuantity,
+} from '../../../analysis/studies/scaling/quantity.ts';
+import { failingSamples, soundSamples } from '../../../analysis/studies/scaling/shortfalls.ts';
 import type { ChartAxis, ChartSeries } from '../../views/charts/draw/types.ts';
 import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
@@ -9,7 +13,7 @@ import { growsLinearly } from './draw/axisShape.ts';
 import type { Stack } from './LawChart.tsx';
 
 interface QuantityChartProps {
-  quantity: Quantity;
+  quantity: Quantity & Pick<ScalingMeasure, 'leavesOut'>;
   designs: readonly { label: string; colour: Colour; samples: readonly MeasuredSample[] }[];
   x: ChartAxis;
   stack: Stack;
@@ -19,16 +23,18 @@ interface QuantityChartProps {
 /** A second quantity of the runs behind the curves: what shows their cause, or what the added agents cost. */
 export function QuantityChart({ quantity, designs, x, stack, caption }: QuantityChartProps): ReactNode {
   const series = designs
-    .map(({ label, colour, samples }) => {
-      const finished = finishedSamples(samples);
-      const y = finished.map((sample) => meanOfQuantity(quantity, sample));
-      return {
-        label,
-        colour,
-        mark: 'line+points',
-        x: finished.map(({ at }) => at ?? 0),
-        y,
-      } satisfies ChartSeries;
+    .flatMap(({ label, colour, samples }) => {
+      const read = samples.map((sample) => ({ ...sample, leftOut: leftOutOf(quantity, sample) }));
+      const lineOf = (some: readonly MeasuredSample[]) =>
+        ({
+          mark: 'line+points',
+          x: some.map(({ at }) => at ?? 0),
+          y: some.map((sample) => meanOfQuantity(quantity, sample)),
+        }) as const;
+      return [
+        { ...lineOf(soundSamples(read)), label, colour },
+        { ...lineOf(failingSamples(read)), label: `${label}, with failures`, colour: 'muted' },
+      ] satisfies ChartSeries[];
     })
     .filter(({ y }) => y.some(Number.isFinite));
   const isPositive = series.every(({ y }) => y.every((value) => value > 0));

@@ -9,7 +9,7 @@ import { checkValue } from '../../../engine/contract/values.ts';
 import type { GraphShape } from '../../../engine/math/graphs/shape.ts';
 import { outcomesAt } from '../../curves/reading.ts';
 import { scoreDot } from '../../curves/scores.ts';
-import { isBetter, type Rules } from '../../judge.ts';
+import { isBetter, type Result, type Rules } from '../../judge.ts';
 import type { PlannedPoint } from '../../points/point.ts';
 import type { ScalingSetup } from '../../points/setup.ts';
 import type { TrialRunner } from '../../why/trials.ts';
@@ -32,10 +32,9 @@ export interface ReasonRunner extends TrialRunner {
 }
 
 /** One design's runs at the present settings. */
-export interface Runs {
+export interface Runs extends Result {
   point: PlannedPoint;
   sample: MeasuredSample;
-  outcomes: readonly number[];
   mean: number;
 }
 
@@ -101,7 +100,7 @@ async function runDesign(
   if (!sample || sample.outcomes.includes(null) || scoreDot(scaling, curve, at).mean === undefined)
     return undefined;
   const outcomes = outcomesAt(curve, at);
-  return { point, sample, outcomes, mean: meanOf(outcomes) };
+  return { point, sample, outcomes, leftOut: sample.leftOut, mean: meanOf(outcomes) };
 }
 
 /** Runs both designs, with the same changes to each. Undefined if either has no result. */
@@ -128,7 +127,7 @@ export function measureGap([behind, ahead]: Pair<Pick<Runs, 'mean'>>, { better, 
 export function closesGap({ runs, rules }: Gap, without: Pair<Runs>, share: number): boolean {
   const gap = measureGap(runs, rules);
   const gain = measureGap([runs[0], without[0]], rules);
-  const isRealGain = isBetter(without[0].outcomes, runs[0].outcomes, rules);
+  const isRealGain = isBetter(without[0], runs[0], rules);
   return isRealGain && gain >= share * gap && measureGap(without, rules) <= (1 - share) * gap;
 }
 

@@ -5,7 +5,7 @@ import { formatCount, formatRoughly } from '../../../document/format.ts';
 import { findParameter } from '../../../document/parameters.ts';
 import { formatNumber } from '../../../engine/contract/format.ts';
 import type { GraphShape } from '../../../engine/math/graphs/shape.ts';
-import { isBetter } from '../../judge.ts';
+import { isBetter, type Result } from '../../judge.ts';
 import { rankFigures } from '../ranking.ts';
 import { listRows } from '../setup.ts';
 import { CLEAR_RATIO, type Clause, type Gap, measureGap } from './gap.ts';
@@ -20,9 +20,8 @@ const SIMILAR_RATIO = 1.2;
 
 type Handicap = 'hops' | 'hub' | 'load';
 
-interface GraphRow {
+interface GraphRow extends Result {
   id: string;
-  outcomes: readonly number[];
   shape: GraphShape;
 }
 
@@ -45,9 +44,9 @@ async function measureRows({ runner, list, runs }: Gap): Promise<GraphRow[]> {
   const { agents } = runs[0].point.scenario;
   const rows: GraphRow[] = [];
   for (const { id, scenario } of listRows(list, ranking.tuning)) {
-    const { outcomes, agents: otherSize } = ranking.rows[id] ?? {};
+    const { outcomes, leftOut, agents: otherSize } = ranking.rows[id] ?? {};
     if (outcomes && otherSize === undefined)
-      rows.push({ id, outcomes, shape: await runner.measureGraph({ ...scenario, agents }) });
+      rows.push({ id, outcomes, leftOut, shape: await runner.measureGraph({ ...scenario, agents }) });
   }
   return rows;
 }
@@ -56,7 +55,7 @@ async function measureRows({ runner, list, runs }: Gap): Promise<GraphRow[]> {
 function isConfirmed(gap: Gap, rows: readonly GraphRow[], handicap: Handicap): boolean {
   const defeats = rows.flatMap((loser) =>
     rows
-      .filter((winner) => isBetter(winner.outcomes, loser.outcomes, gap.rules))
+      .filter((winner) => isBetter(winner, loser, gap.rules))
       .map((winner) => ({
         id: loser.id,
         ofLoser: listHandicaps(gap, loser.shape, winner.shape),
@@ -90,8 +89,7 @@ export async function explainByGraph(gap: Gap): Promise<Clause> {
     return say`its agents depend on a hub with ${formatCount(behind.mostLinks, 'neighbour')}, against at most ${formatNumber(ahead.mostLinks)} for ${winner}`;
   // If a graph with much longer paths does as well, something else holds this one back.
   const isMatched = rows.some(
-    ({ shape, outcomes }) =>
-      shape.hops >= CLEAR_RATIO * behind.hops && !isBetter(runs[0].outcomes, outcomes, rules),
+    (row) => row.shape.hops >= CLEAR_RATIO * behind.hops && !isBetter(runs[0], row, rules),
   );
   // So it does if a graph with about as many hops closes half of the gap.
   const isOvertaken = rows.some(

@@ -13,7 +13,7 @@ const SEEDS = 12;
 type Row = Record<string, (number | null)[]>;
 
 function cellOf(means: (number | null)[]): MapCell {
-  const outcomes = means.map((mean) => (mean === null ? [] : Array<number>(SEEDS).fill(mean)));
+  const results = means.map((mean) => ({ outcomes: mean === null ? [] : Array<number>(SEEDS).fill(mean) }));
   return {
     isFinal: true,
     results: means.map((mean) => ({
@@ -22,7 +22,7 @@ function cellOf(means: (number | null)[]): MapCell {
       seeds: SEEDS,
       unfinished: mean === null ? SEEDS : 0,
     })),
-    verdict: means.length > 1 ? judgePoint(outcomes, { better: 'more', isPercent: true }) : undefined,
+    verdict: means.length > 1 ? judgePoint(results, { better: 'more', isPercent: true }) : undefined,
   };
 }
 

@@ -10,6 +10,7 @@ const NO_LEADS: Record<NoLead, string> = {
   fail: 'the designs fail alike',
   tie: 'it is a tie',
   close: 'it is too close to call',
+  unequal: 'the designs serve unequal shares of the work',
 };
 
 /** "From 8 GB to 16 GB, the winner is Microservices. At 20 GB, it is a tie." */

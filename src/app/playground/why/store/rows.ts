@@ -7,6 +7,12 @@ import type { Remedies } from '../../../../findings/why/remedies.ts';
 import { countFinished, isComplete, type Trial, type TrialSetup } from '../../../../findings/why/trials.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
 import { formatMean } from '../../scaling/draw/curveMarks.ts';
+import {
+  needsLeftOut,
+  noteLeftOut,
+  servesLess,
+  wordLeftOut,
+} from '../../../../analysis/statistics/leftOut.ts';
 
 type Basis = Ranking['basis'];
 export type Measured = Pick<TrialSetup, 'measure' | 'rules' | 'moment' | 'isRunLength'>;
@@ -116,6 +122,8 @@ function chooseTone(row: TrialRow, setup: Measured): RowReading['tone'] {
   if (role === 'remedy') return 'better';
   const [own, other] = [trial, reference].map((one) => amountOf(one, basis));
   if (!trial || own === undefined || other === undefined) return undefined;
+  if (basis === 'mean' && servesLess(trial, reference)) return 'worse';
+  if (basis === 'mean' && servesLess(reference, trial)) return 'better';
   if (formatTrial(trial, basis, setup) === formatTrial(reference, basis, setup)) return undefined;
   if (basis === 'mean' && rules.isNeutral) return undefined;
   const isMoreBetter = basis === 'finished' || rules.better === 'more';
@@ -136,7 +144,10 @@ export function readFigure(row: TrialRow, setup: Measured, subject = row.label):
   const isMended = role === 'remedy' && isComplete(trial) && !isComplete(reference);
   const finished = isPartial && `${formatFinished(trial)} runs have a result`;
   const alone = isMasked && row.trial && `${subject} alone: ${formatTrial(row.trial, basis, setup)}`;
-  const detail = [isMended && 'Every run has a result', price, finished, alone].filter(Boolean).join('; ');
+  const leftOut = needsLeftOut([trial, reference]) && (wordLeftOut(trial) ?? 'All work is served');
+  const detail = [leftOut, isMended && 'Every run has a result', price, finished, alone]
+    .filter(Boolean)
+    .join('; ');
   // The mean of the few runs that finish would flatter the setting.
   if (isPartial && finishUnequally(trial, reference)) return { value: 'no mean', detail };
   const value = formatTrial(trial, basis, setup);
@@ -161,7 +172,9 @@ export function nameBasis(basis: Basis, { measure: { label, unit }, moment }: Me
 export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured): string {
   const measure = nameBasis(basis, setup);
   const lacksMean = basis === 'mean' && !isComplete(reference);
-  return lacksMean ? measure : `${measure}; ${formatTrial(reference, basis, setup)} without a remedy`;
+  const leftOut = noteLeftOut(reference);
+  const present = `${formatTrial(reference, basis, setup)} without a remedy${leftOut ? `, and ${leftOut}` : ''}`;
+  return lacksMean ? measure : `${measure}; ${present}`;
 }
 
 /** The rows with their unrounded figures. A change's mean is that of the change alone. A mean is over the runs that have a result. */

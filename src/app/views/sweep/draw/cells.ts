@@ -7,6 +7,7 @@ import {
   formatMeanIn,
   isComplete,
   leadIn,
+  listFailing,
   listWinners,
   type MapCell,
   meanIn,
@@ -89,10 +90,11 @@ function lookOfValues(map: DesignMap, palette: Palette, design: number): MapLook
   const colour = colourOf(map, palette, design);
   const tintOf = scaleValues(map, design);
   const hasGap = hasHalfwayGap(map);
+  const failing = listFailing(map, design);
   function lookOf(cell: MapCell): CellLook {
     const mean = meanIn(cell, design);
     if (Number.isNaN(mean)) return { fill: palette.paper, hasNoResult: cell.isFinal };
-    const fill = tinted(palette, colour, tintOf(mean));
+    const fill = failing.includes(cell) ? palette.grid : tinted(palette, colour, tintOf(mean));
     if (!cell.isFinal) return { fill };
     const region = hasGap && mean < HALFWAY ? 'low' : 'high';
     return { fill, region, figure: formatMeanIn(map, cell, design) };

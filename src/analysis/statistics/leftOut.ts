@@ -1,0 +1,92 @@
+/**
+ * The guard against winning by failing. A time or a cost covers only the work that was served, so the page, the command
+ * and the library ask here before they name a lead or read a trend.
+ */
+import type { LeftOut } from '../../engine/contract/frame.ts';
+import { PERCENT_MARGIN } from './relation.ts';
+
+/** A figure that leaves out more than this percentage says so. Points that differ by more form no trend. */
+const NOTABLE_PERCENT = 5;
+
+/** How much work a result leaves out, with the clause that follows that percentage. */
+export interface Unserved {
+  percent: number;
+  clause: string;
+}
+
+/** Any result. It has no `leftOut` if it covers all the work, or if its metric declares nothing. */
+export interface Served {
+  leftOut?: Unserved;
+}
+
+/** `read` gives the mean of a metric by its full id. */
+export function readLeftOut(
+  declared: LeftOut | undefined,
+  read: (id: string) => number,
+): Unserved | undefined {
+  if (!declared) return undefined;
+  const percent = declared.isServed ? 100 - read(declared.metric) : read(declared.metric);
+  return percent > 0 ? { percent, clause: declared.clause } : undefined;
+}
+
+export const percentLeftOut = ({ leftOut }: Served): number => leftOut?.percent ?? 0;
+
+/** Whether the first serves clearly less, and so cannot be ahead of the second. */
+export const servesLess = (a: Served, b: Served): boolean =>
+  percentLeftOut(a) - percentLeftOut(b) > PERCENT_MARGIN;
+
+export const serveUnequally = (...results: readonly Served[]): boolean =>
+  results.some((a) => results.some((b) => servesLess(a, b)));
+
+export const leavesOutMuch = (result: Served): boolean => percentLeftOut(result) > NOTABLE_PERCENT;
+
+/** Whether these results would mislead without a word on what they leave out. */
+export const needsLeftOut = (results: readonly Served[]): boolean =>
+  results.some(leavesOutMuch) || serveUnequally(...results);
+
+/** Whether a point serves so much less than another of its curve that it is no part of the trend. */
+export const fallsShort = (point: Served, curve: readonly Served[]): boolean =>
+  curve.some((other) => percentLeftOut(point) - percentLeftOut(other) > NOTABLE_PERCENT);
+
+/** "79%", or "0.5%". Near either end it keeps a decimal, so that "100%" means all. */
+export function formatLeftOut(result: Served): string {
+  const percent = percentLeftOut(result);
+  return `${Number(percent.toFixed(percent < 1 || percent > 99 ? 1 : 0))}%`;
+}
+
+/** "79% of requests fail". Undefined if nothing is left out. */
+export const wordLeftOut = (result: Served): string | undefined =>
+  result.leftOut && `${formatLeftOut(result)} ${result.leftOut.clause}`;
+
+/** The same, for a figure that stands alone. Undefined if it leaves out little. */
+export const noteLeftOut = (result: Served): string | undefined =>
+  leavesOutMuch(result) ? wordLeftOut(result) : undefined;
+
+/** A result with its figure, which is "79% of requests fail" for the first of a list, and "20%" for a later one. */
+export interface Listed<T> {
+  result: T;
+  figure: string;
+}
+
+/** What to say of compared results, with the one that leaves out most first. Empty if nothing needs saying. */
+export function listLeftOut<T extends Served>(results: readonly T[]): Listed<T>[] {
+  if (!needsLeftOut(results)) return [];
+  const sorted = results.toSorted((a, b) => percentLeftOut(b) - percentLeftOut(a));
+  // Of many, the two ends give the range.
+  const named = sorted.length > 3 ? [sorted[0], sorted[sorted.length - 1]] : sorted;
+  const clause = sorted[0].leftOut?.clause;
+  const figures = named.map((result, i) => {
+    const isImplied = i > 0 && result.leftOut?.clause === clause;
+    return (isImplied ? undefined : wordLeftOut(result)) ?? formatLeftOut(result);
+  });
+  return named.map((result, i) => ({ result, figure: figures[i] }));
+}
+
+const list = new Intl.ListFormat('en-GB');
+
+/** "79% of requests fail for “A” and 0.5% for “B”", without names for a lone result. Undefined if nothing needs saying. */
+export function describeLeftOut(results: readonly (Served & { name: string })[]): string | undefined {
+  const listed = listLeftOut(results);
+  if (listed.length < 2) return listed.at(0)?.figure;
+  return list.format(listed.map(({ result, figure }) => `${figure} for ${result.name}`));
+}
