@@ -19,6 +19,8 @@ import {
   isSameParam,
 } from './parameters.ts';
 import { switchPaths } from './switches.ts';
+import { rowLimits } from '../content/schema/rows.ts';
+import { findOptionAt } from './rows.ts';
 
 export interface Difference {
   /** A module path, a parameter path, "agents", "seed" or "commands". */
@@ -115,10 +117,12 @@ export function changesBeyondControls(
   if (!original) return [];
   const { view, display } = original;
   const amounts = display?.obstacles?.map(({ amount }) => amount?.path) ?? [];
-  const named = [display?.drawing, display?.alternatives?.limit?.path, ...amounts];
+  const named = [display?.drawing, ...rowLimits(display).map(({ path }) => path), ...amounts];
   const own = ['seed', ...named, ...(view.controls ?? []), ...switchPaths(display), ...presetPaths(display)];
   if (display?.designs?.includes(scenario.architecture?.id ?? '')) own.push('architecture');
-  return scenarioDifferences(catalog, scenario, original.scenario).filter(({ path }) => !own.includes(path));
+  return scenarioDifferences(catalog, scenario, original.scenario).filter(
+    ({ path }) => !own.includes(path) && !findOptionAt(catalog, display, scenario, path),
+  );
 }
 
 /** The commands that `others` does not contain. */

@@ -30,6 +30,7 @@ import {
   withValue,
 } from './parameters.ts';
 import { isRewired, withoutFormerTopology } from './rewiring.ts';
+import { buildsDesign } from '../content/schema/rows.ts';
 
 /** Marks a chart of a running total's increase per second: "rate:world.sent". */
 export const RATE_PREFIX = 'rate:';
@@ -321,8 +322,9 @@ export function triedPath(document: PlaygroundDocument, paths: readonly string[]
   return choosesPreset && paths.includes(PRESETS) ? PRESETS : paths.findLast((path) => path in changed);
 }
 
-/** The first `count` of `paths`, where the one that Try changes always has a place. */
+/** The first `count` of `paths`, where the one that Try changes always has a place. A design needs all of its rows. */
 export function fewControls(document: PlaygroundDocument, paths: readonly string[], count: number): string[] {
+  if (buildsDesign(document.display)) return [...paths];
   const tried = triedPath(document, paths);
   const first = paths.slice(0, count);
   return tried === undefined || first.includes(tried) ? first : [...first.slice(0, -1), tried];

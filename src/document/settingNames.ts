@@ -4,6 +4,7 @@ import type { Param } from '../engine/contract/params.ts';
 import type { Parameter, ScenarioModule } from './parameters.ts';
 import { formatParamValue } from './quantity.ts';
 import { switchesOf } from './switches.ts';
+import { findRow, rowLimits } from '../content/schema/rows.ts';
 
 /** A limit's label may state its value after a colon: "Sending limit: 6 kB a second". */
 export const nameLimit = ({ label }: NamedLimit): string => label.split(':')[0];
@@ -17,13 +18,13 @@ export function describeLimit(limit: NamedLimit, present?: Parameter): Pick<Name
 
 /** Undefined if the document has no name for the path. A switch that is on for `false` names the opposite setting. */
 export function findGivenName(display: DisplaySettings | undefined, path: string): string | undefined {
-  const { alternatives, obstacles = [], labels } = display ?? {};
+  const { obstacles = [], labels } = display ?? {};
   const controls = [
     ...switchesOf(display).filter(({ on }) => on !== false),
     ...obstacles.flatMap(({ amount }) => amount ?? []),
   ];
-  const ofLimit = alternatives?.limit?.path === path ? nameLimit(alternatives.limit) : undefined;
-  return controls.find((one) => one.path === path)?.label ?? labels?.[path] ?? ofLimit;
+  const limit = rowLimits(display).find((one) => one.path === path);
+  return controls.find((one) => one.path === path)?.label ?? labels?.[path] ?? (limit && nameLimit(limit));
 }
 
 /** A fault or mitigation is named after the switch that enables it, if it has one. */
@@ -39,9 +40,9 @@ export function withGivenName<Named extends Pick<Parameter, 'path' | 'param'>>(
   parameter: Named,
 ): Named {
   const { path, param } = parameter;
-  // Another topology can have a number at the path of the alternatives.
-  const isAlternatives = param.kind === 'choice' && display?.alternatives?.path === path;
-  const label = isAlternatives ? display.alternatives?.label : findGivenName(display, path);
+  // Another topology can have a number at the path of a row.
+  const row = param.kind === 'choice' ? findRow(display, path) : undefined;
+  const label = row?.label ?? findGivenName(display, path);
   if (!label || label === param.label) return parameter;
   const known = renamedParams.get(param);
   const renamed =

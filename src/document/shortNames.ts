@@ -9,6 +9,8 @@ import { describeSwitching, switchValue } from './switches.ts';
 import { capitalize } from './format.ts';
 import { MAX_QUOTED_LENGTH } from './quantity.ts';
 import { nameLimit } from './settingNames.ts';
+import { rowLimits } from '../content/schema/rows.ts';
+import { findOptionAt } from './rows.ts';
 
 /** A longer name of a module or a setting is shortened, if it can be. */
 export const MAX_NAME_LENGTH = 24;
@@ -45,6 +47,8 @@ export function nameSetting(
 ): string {
   const { path, text, missing } = difference;
   if (missing) return path === 'population' ? 'Default population' : namePresence(missing, false);
+  const option = findOptionAt(catalog, display, scenario, path);
+  if (option) return option.label;
   const parameter = findParameter(catalog, scenario, path);
   if (!parameter) return capitalize(text.length > MAX_NAME_LENGTH ? dropSource(text) : text);
   const { param, value } = parameter;
@@ -55,12 +59,8 @@ export function nameSetting(
   if (switched) return switched.replace(':', '');
   const enabled = modulesOf(catalog, scenario).find((module) => path === `${module.path}.enabled`);
   if (enabled) return namePresence(enabled.description.label, value === true);
-  const { alternatives } = display ?? {};
-  const option = alternatives?.path === path && alternatives.options[String(value)];
-  if (option) return option;
-  const limit = alternatives?.limit;
-  if (limit?.path === path && (value === limit.value || value === 0))
-    return namePresence(nameLimit(limit), value !== 0);
+  const limit = rowLimits(display).find((one) => one.path === path);
+  if (limit && (value === limit.value || value === 0)) return namePresence(nameLimit(limit), value !== 0);
 
   const [label, shown] = withSliderLabel(text, difference, display).split(' = ');
   // A text such as a map is too long to quote.

@@ -15,13 +15,14 @@ import { locateSelected } from '../document/selectedRun.ts';
 import { wordContest } from './general/contestWords.ts';
 import { wordGeneral } from './general/headline.ts';
 import type { ScalingSetup } from './points/setup.ts';
-import { drawnAlternatives } from './points/variants.ts';
+import { findDrawnRow } from './points/variants.ts';
 import { findingOf, readFacts } from './general/readFacts.ts';
 import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
 import { haveUnequalSizes, meanAt, resultAt, type SimulatedCurve } from './curves/reading.ts';
 import { markSimulated } from './curves/realTeams.ts';
 import { needsLeftOut } from '../analysis/statistics/leftOut.ts';
 import { wordFailures } from './general/warnings.ts';
+import { findComparedRow } from '../content/schema/rows.ts';
 
 /** Whether the curves plot what the example does. The user may have chosen another measure, axis or workload. */
 function isOwnExperiment({ original, settings, measure, axis, variants }: ScalingSetup): boolean {
@@ -60,7 +61,7 @@ interface Card extends ExampleAnswer {
 function findCard(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Card | undefined {
   const { catalog, document, repeats } = setup;
   if (singlesOutRun(setup) || haveUnequalSizes(setup, curves)) return undefined;
-  if (document.display?.alternatives && !drawnAlternatives(catalog, document)) return undefined;
+  if (findComparedRow(document.display) && !findDrawnRow(catalog, document)) return undefined;
   const pinned = document.pinned.filter((_, i) => !repeats.some(({ index }) => index === i + 1));
   const { answer, order } = lineupOf(catalog, repeats.length > 0 ? { ...document, pinned } : document);
   const lacksDesign = curves.length <= (shareOneCurve(setup) ? 0 : pinned.length);

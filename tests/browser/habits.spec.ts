@@ -124,7 +124,7 @@ test('with forced colours, the chosen option has an outline', { tag: '@all' }, a
 }) => {
   await page.emulateMedia({ forcedColors: 'active' });
   await playground.open();
-  await expect(page.locator('.alternatives [aria-pressed=true]')).toHaveCSS('outline-style', 'solid');
+  await expect(page.locator('.button-row [aria-pressed=true]')).toHaveCSS('outline-style', 'solid');
   await expect(playground.button('Everyone')).toHaveCSS('outline-style', 'none');
 });
 

@@ -62,7 +62,7 @@ export interface Lead {
 
 /** Its own standing is that at the present value of the axis. */
 export interface Finding extends Standing {
-  /** The example's own run and then its pinned ones, or else its alternatives. */
+  /** The example's own run and then its pinned ones, or else the options of its only row. */
   designs: readonly DesignResult[];
   /** The design of the first run on screen. */
   current: DesignResult;

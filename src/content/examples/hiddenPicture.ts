@@ -94,12 +94,18 @@ export const [hiddenPicture] = defineExamples([
       of: 'environment.honest',
       score: 'environment.match',
     },
-    alternatives: {
-      label: 'Each shares with',
-      path: 'topology.links',
-      options: { none: 'Nobody', neighbours: 'Neighbours', all: 'Everyone' },
-      limit: sendingLimit,
-    },
+    rows: [
+      {
+        id: 'topology.links',
+        label: 'Each shares with',
+        options: [
+          { label: 'Nobody', set: { 'topology.links': 'none' } },
+          { label: 'Neighbours', set: { 'topology.links': 'neighbours' } },
+          { label: 'Everyone', set: { 'topology.links': 'all' } },
+        ],
+        limit: sendingLimit,
+      },
+    ],
     obstacles,
     replayAt: 'endless',
     stillAt: 19,

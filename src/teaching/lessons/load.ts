@@ -31,6 +31,7 @@ import { questionViews } from '../../document/links/questionLink.ts';
 import { questionControls } from './questionControls.ts';
 import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
 import { presetControls } from '../../content/schema/presets.ts';
+import { rowIds } from '../../content/schema/rows.ts';
 
 export interface LoadedLesson {
   lesson: Lesson;
@@ -152,6 +153,7 @@ function loadPlayground(step: WrittenStep, context: Context): PlaygroundDocument
     ...single,
     ...several,
     ...presetControls(document.display),
+    ...rowIds(document.display),
     ...parameterPaths(complete),
   ]);
   checkValues('action.set', step.action?.set, complete);

@@ -57,15 +57,32 @@ const namedSwitch = {
   effect: 'messages are lost',
 };
 const obstacle = { ...namedSwitch, remedy: namedSwitch };
-const alternatives = (length: number) => ({
-  label: 'Loss',
-  path: 'network.loss',
-  options: Object.fromEntries(Array.from({ length }, (_, i) => [i, `Option ${i}`])),
+const rows = (length: number) => [
+  {
+    id: 'loss',
+    label: 'Loss',
+    options: Array.from({ length }, (_, i) => ({
+      label: `Option ${i}`,
+      set: { 'network.loss': i / 10, topology: { id: 'ring' } },
+    })),
+  },
+];
+
+it('keeps as many obstacles and options of a row as are allowed', () => {
+  const display = { obstacles: Array.from({ length: 8 }, () => obstacle), rows: rows(7) };
+  expect(loadJson({ ...runs, models: 1000, display })).toMatchObject({ document: { display }, notices: [] });
 });
 
-it('keeps as many obstacles and alternatives as are allowed', () => {
-  const display = { obstacles: Array.from({ length: 8 }, () => obstacle), alternatives: alternatives(7) };
-  expect(loadJson({ ...runs, models: 1000, display })).toMatchObject({ document: { display }, notices: [] });
+it('opens stored alternatives as a row', () => {
+  const limit = { label: 'Limit', path: 'network.bandwidth', help: 'Limits sending.', value: 6 };
+  const alternatives = { label: 'Mode', path: 'network.mode', options: { a: 'First', b: 'Second' }, limit };
+  const { document, notices } = loadJson({ ...runs, models: 1000, display: { alternatives } });
+  const options = [
+    { label: 'First', set: { 'network.mode': 'a' } },
+    { label: 'Second', set: { 'network.mode': 'b' } },
+  ];
+  expect(notices).toEqual([]);
+  expect(document.display).toEqual({ rows: [{ id: 'network.mode', label: 'Mode', options, limit }] });
 });
 
 it.each([
@@ -75,7 +92,11 @@ it.each([
   [{ drawing: 'architecture.drawing' }, /display\.drawing: /],
   [{ obstacles: [{ label: 'Liars' }] }, /display\.obstacles: /],
   [{ obstacles: Array.from({ length: 9 }, () => obstacle) }, /display\.obstacles: .*at most 8/],
-  [{ alternatives: alternatives(8) }, /display\.alternatives: .*at most 7 options/],
+  [{ rows: rows(8) }, /display\.rows: .*at most 7 options/],
+  [
+    { rows: [{ id: 'a', label: 'A', options: [{ label: 'B', set: { faults: { id: 'crash' } } }] }] },
+    /display\.rows: /,
+  ],
   [{ colour: 'red' }, /unknown field "display\.colour"/],
 ])('%j is ignored with a notice, and the rest is kept', (invalid, notice) => {
   const { document, notices } = loadJson({ ...runs, models: 1000, display: { stillAt: 2, ...invalid } });

@@ -87,12 +87,12 @@ describe('Check grades what a control has set', () => {
     }
   });
 
-  it('the slider of an obstacle, and the limit of the alternatives', async () => {
-    const { obstacles = [], alternatives } = hidden.display ?? {};
+  it('the slider of an obstacle, and the limit of a row', async () => {
+    const { obstacles = [], rows = [] } = hidden.display ?? {};
     const obstacle = obstacles.find(({ amount }) => amount)!;
     for (const [control, path] of [
       [obstacle.path, obstacle.amount!.path],
-      [alternatives!.path, alternatives!.limit!.path],
+      [rows[0].id, rows[0].limit!.path],
     ]) {
       const chosen = withValue(hidden.scenario, path, 3);
       expect((await check([control], hidden, chosen)).scenario).toEqual(chosen);

@@ -12,6 +12,7 @@ import { type Choice, type Scenario, several, single } from '../../../engine/con
 import { isObject } from '../../../engine/contract/values.ts';
 import { isSameValue, withValue } from '../../../document/parameters.ts';
 import type { Attempt, Start } from './challenge.ts';
+import { findRow, setsOneParameter } from '../../../content/schema/rows.ts';
 
 export interface Changes {
   /** By parameter path, or by family for a whole module. Null removes a module. */
@@ -40,15 +41,25 @@ export const withSettings = (start: Scenario, set: Settings): Scenario =>
     start,
   );
 
-/** The paths of a step's controls, and of those that come with one: an obstacle's slider, and the alternatives' limit. */
+/** The paths of a step's controls, and of those that come with one: an obstacle's slider, and a row's limit. */
 function listControlPaths({ controls = ALL_CONTROLS }: Permissions, display: DisplaySettings = {}): string[] {
-  const { obstacles = [], alternatives } = display;
   return controls.flatMap((path) => {
-    if (path === PRESETS) return [];
-    const amount = obstacles.find((obstacle) => obstacle.path === path)?.amount;
-    const limit = alternatives?.path === path ? alternatives.limit : undefined;
-    return [path, ...[amount, limit].flatMap((one) => one?.path ?? [])];
+    const row = findRow(display, path);
+    const amount = display.obstacles?.find((obstacle) => obstacle.path === path)?.amount;
+    const isNamedSettings = path === PRESETS || (row && !setsOneParameter(row));
+    return [...(isNamedSettings ? [] : [path]), ...[amount, row?.limit].flatMap((one) => one?.path ?? [])];
   });
+}
+
+/** What the step's menu of presets and its rows can set. */
+function listOfferedSettings(
+  { controls = [] }: Permissions,
+  { presets, rows = [] }: DisplaySettings = {},
+): Settings[] {
+  const menus = [...(presets ? [{ ...presets, id: PRESETS }] : []), ...rows];
+  return menus
+    .filter(({ id }) => controls.includes(id))
+    .flatMap(({ options }) => options.map(({ set }) => set));
 }
 
 /** Whether a control of the step sets a path to any value. */
@@ -57,13 +68,10 @@ function isControlled(step: Permissions, { display }: Start, path: string): bool
   return paths.includes(path) || paths.includes(path.split('.')[0]);
 }
 
-/** The menu of presets offers only its own values. */
-function isAllowed(step: Permissions, start: Start, path: string, value: unknown): boolean {
-  const presets = step.controls?.includes(PRESETS) ? start.display?.presets : undefined;
-  return (
-    isControlled(step, start, path) || (presets?.options.some(({ set }) => set[path] === value) ?? false)
-  );
-}
+/** The menu of presets and the rows offer only their own values. */
+const isAllowed = (step: Permissions, start: Start, path: string, value: unknown): boolean =>
+  isControlled(step, start, path) ||
+  listOfferedSettings(step, start.display).some((set) => isSameValue(set[path], value));
 
 /** `adjustments` are what else these changes bring about. They count where the attempt has a change too. */
 export function changesOf(
@@ -74,7 +82,12 @@ export function changesOf(
 ): Changes {
   const differs = (path: string): boolean =>
     !isSameValue(readPath(attempt.scenario, path), readPath(start.scenario, path));
-  const differing = [...presetPaths(start.display), ...listControlPaths(step, start.display)].filter(differs);
+  const offered = listOfferedSettings(step, start.display).flatMap((set) => Object.keys(set));
+  const differing = [
+    ...presetPaths(start.display),
+    ...offered,
+    ...listControlPaths(step, start.display),
+  ].filter(differs);
   // The step's run may change a parameter midway. Removing that command is a change too, even if the parameter's
   // initial value stays the same.
   const overridden = start.commands

@@ -14,6 +14,7 @@ import { controlsOf } from '../../../document/presentation.ts';
 import { switchesOf, switchPaths } from '../../../document/switches.ts';
 import { nameModule, withGivenName } from '../../../document/settingNames.ts';
 import { PRESETS } from '../../../content/schema/presets.ts';
+import { setsOneParameter } from '../../../content/schema/rows.ts';
 
 export interface ControlChoice {
   id: string;
@@ -46,6 +47,9 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
   const controls = [
     ...(display?.presets ? [{ id: PRESETS, label: display.presets.label, group: 'Scenario' }] : []),
     { id: 'agents', label: nameOf(agentsParameter(catalog, playground.scenario)), group: 'Scenario' },
+    ...(display?.rows ?? [])
+      .filter((row) => !setsOneParameter(row))
+      .map(({ id, label }) => ({ id, label, group: 'Scenario' })),
     { id: 'seed', label: 'Seed', group: 'Scenario' },
     ...modulesOf(catalog, playground.scenario).flatMap((module) =>
       parametersOf(module).map((parameter) => ({

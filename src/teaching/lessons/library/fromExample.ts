@@ -11,6 +11,8 @@ import type { Value } from '../../../engine/contract/params.ts';
 import { type Scenario, type SingleFamily, single } from '../../../engine/contract/scenario.ts';
 import { examples } from '../../../content/examples/index.ts';
 import type { Stage } from '../lesson.ts';
+import { rowIds } from '../../../content/schema/rows.ts';
+import { switchPaths } from '../../../document/switches.ts';
 
 /** A module with an `id` replaces the example's. One without changes its parameters. */
 type Changes = Partial<Omit<Scenario, SingleFamily> & Record<SingleFamily, Record<string, Value>>>;
@@ -64,15 +66,14 @@ function moveNotes(
 
 /**
  * A step keeps the example's picture and tally. It has its own slider limits and timing, unless it offers the example's
- * switches or alternatives.
+ * switches or rows.
  */
 function displayOfStep(
   { display = {} }: PlaygroundDocument,
   controls: readonly string[],
 ): DisplaySettings | undefined {
-  const { tally, drawing, alternatives, obstacles = [] } = display;
-  const named = [alternatives, ...obstacles.flatMap((one) => [one, one.remedy])];
-  if (named.some((one) => one && controls.includes(one.path))) return display;
+  const { tally, drawing } = display;
+  if ([...rowIds(display), ...switchPaths(display)].some((id) => controls.includes(id))) return display;
   return (tally ?? drawing) ? { tally, drawing } : undefined;
 }
 

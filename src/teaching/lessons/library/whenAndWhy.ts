@@ -74,7 +74,7 @@ function picture(variation: Omit<Variation, 'views'>, sizes = PICTURE_SIZES): Pa
         ...variation.view,
       },
       display: {
-        alternatives: variation.display?.alternatives,
+        rows: variation.display?.rows,
         labels: { [MATCH]: label },
         tally: {
           count: 'environment.have',
@@ -268,12 +268,17 @@ const steps: readonly Step[] = [
     ...picture({
       changes: { agents: 8, topology: hiddenPictureTopologies.everyone },
       display: {
-        alternatives: {
-          label: 'Each talks to',
-          path: 'topology.links',
-          // The first option takes the last colour, so both have the colours of the start page.
-          options: { all: 'Everyone', neighbours: 'Neighbours' },
-        },
+        rows: [
+          {
+            id: 'topology.links',
+            label: 'Each talks to',
+            // The first option takes the last colour, so both have the colours of the start page.
+            options: [
+              { label: 'Everyone', set: { 'topology.links': 'all' } },
+              { label: 'Neighbours', set: { 'topology.links': 'neighbours' } },
+            ],
+          },
+        ],
       },
     }),
     action: {

@@ -1,0 +1,69 @@
+/** The rows of buttons that a document declares. */
+import { type ReactNode, useId } from 'react';
+import type { Row, RowOption } from '../../../content/schema/display.ts';
+import { findOption } from '../../../document/rows.ts';
+import { showError } from '../../common/store/errors.ts';
+import { useController, useStateWithoutDrag } from '../context.ts';
+import { chooseOption } from '../store/rowOptions.ts';
+import { currentSettings } from '../store/state.ts';
+import { LimitSwitch } from './Switches.tsx';
+
+interface ButtonRowProps<Option> {
+  path: string;
+  label: string;
+  options: readonly Option[];
+  chosen?: Option;
+  onChoose(option: Option): Promise<void>;
+  children?: ReactNode;
+}
+
+/** A few options side by side, under their label. */
+export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { icon?: ReactNode }>({
+  path,
+  label,
+  options,
+  chosen,
+  onChoose,
+  children,
+}: ButtonRowProps<Option>): ReactNode {
+  const labelId = useId();
+  return (
+    <div className="button-row" data-path={path}>
+      <span id={labelId}>
+        {label}
+        {!chosen && <span className="muted"> · custom</span>}
+      </span>
+      <div className="segments" role="group" aria-labelledby={labelId}>
+        {options.map((option) => (
+          <button
+            key={option.label}
+            type="button"
+            title={option.help}
+            aria-pressed={option === chosen}
+            onClick={() => option !== chosen && onChoose(option).catch(showError)}
+          >
+            {option.icon}
+            {option.label}
+          </button>
+        ))}
+      </div>
+      {children}
+    </div>
+  );
+}
+
+export function RowControl({ row }: { row: Row }): ReactNode {
+  const controller = useController();
+  const state = useStateWithoutDrag();
+  return (
+    <ButtonRow
+      path={row.id}
+      label={row.label}
+      options={row.options}
+      chosen={findOption(state.catalog, currentSettings(state), row)}
+      onChoose={(option) => chooseOption(controller, row, option)}
+    >
+      {row.limit && <LimitSwitch limit={row.limit} />}
+    </ButtonRow>
+  );
+}

@@ -1,0 +1,15 @@
+import type { Row, RowOption } from '../../../content/schema/display.ts';
+import { findComparedRow } from '../../../content/schema/rows.ts';
+import { withOption } from '../../../document/rows.ts';
+import type { PlaygroundController } from './controller.ts';
+import { revealSettings } from './pinning.ts';
+
+/** Starts the run again with one of a row's options, as one undo step. */
+export function chooseOption(controller: PlaygroundController, row: Row, { set }: RowOption): Promise<void> {
+  const value = set[row.id];
+  // The page already has the curve of each compared option, and shows it while the run is still opening.
+  if (findComparedRow(controller.state.document.display) && typeof value !== 'object')
+    return controller.setParameter(row.id, value);
+  revealSettings(controller, Object.keys(set));
+  return controller.restart((settings) => withOption(settings, set), { view: { row: row.id } });
+}
