@@ -34,7 +34,7 @@ describe.each(Object.keys(documents))('a link and a file of %s', (name) => {
 });
 
 it('the scenarios in the file of Download all open whole', () => {
-  const items = readJson('all.work').items.filter(({ kind }) => kind === 'scenario');
+  const items = readJson('all.work').items.filter(({ kind }: { kind: string }) => kind === 'scenario');
   expect(items).not.toEqual([]);
   for (const { body } of items) {
     const { document } = loadJson({ format: 'murmuration-playground', version: 2, ...body });
