@@ -133,3 +133,10 @@ function* expectedAt({ scenario, designs }: Study, path: string): Resumable<stri
   const names = Object.keys(parent ?? complete).map((key) => (parent ? `${parentPath}.${key}` : key));
   return `expected one of ${names.join(', ')}`;
 }
+
+/** One cell for all those that have the same design and modules. */
+export function sampleCells(cells: readonly Cell[]): Cell[] {
+  const keyOf = ({ design, values }: Cell): string =>
+    JSON.stringify([design, Object.entries(values).filter(([path]) => path.endsWith('.id'))]);
+  return [...new Map(cells.map((cell) => [keyOf(cell), cell])).values()];
+}

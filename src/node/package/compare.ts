@@ -6,11 +6,11 @@ import type { catalog } from '../../engine/catalog.ts';
 import { Chance } from '../../engine/math/chance.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
-import { difference, type Estimate, estimate } from '../../analysis/statistics/interval.ts';
+import { difference, type Estimate, estimate, meanOf } from '../../analysis/statistics/interval.ts';
 import { type Holds, holds } from '../../analysis/studies/findings/holds.ts';
 import { type Effect, effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
 import { isFirstDesign, type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
-import { meansAt, type Ranges, settingsWithin } from '../../analysis/studies/findings/settings.ts';
+import { type Ranges, rowsAt, settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import { declaredDirection } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath, Row } from '../../analysis/studies/study.ts';
@@ -20,6 +20,13 @@ import { rejectMixedShares, typedValues } from './typedValues.ts';
 import { type StudyOptions, studyWithLabels } from './study.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
+import {
+  describeLeftOut,
+  type Served,
+  servesLess,
+  type Unserved,
+} from '../../analysis/statistics/leftOut.ts';
+import { leftOutOfRows } from '../../analysis/studies/leftOut.ts';
 
 export interface CompareOptions
   extends Pick<
@@ -43,6 +50,8 @@ export interface CompareOptions
 export interface Comparison {
   /** The mean of each design, with its 95% confidence interval. */
   means: Readonly<Record<string, Estimate>>;
+  /** By design, the percentage of the work that its mean leaves out, and what befell it. Absent if both serve all. */
+  leftOut?: Readonly<Partial<Record<string, Unserved>>>;
   /** Second design minus first, paired by seed. */
   difference: Estimate;
   /** Each mechanism's contribution, largest first. The contributions sum to the difference. */
@@ -51,7 +60,8 @@ export interface Comparison {
   better?: 'more' | 'less';
   /**
    * With `within`: the share of sampled settings in which the second design is better, or without `better`, higher.
-   * Absent, as `effects` is, if some of their runs have no value.
+   * A setting does not count if the design that is ahead there serves clearly less. Absent, as `effects` is, if none
+   * counts or some of their runs have no value.
    */
   holds?: Holds;
   effects?: Effect[];
@@ -59,11 +69,13 @@ export interface Comparison {
   warnings?: string[];
 }
 
-/** The metric's values for the two designs. Equal indices have the same seed, or the same setting. */
-interface PairedValues {
-  first: number[];
-  second: number[];
+/** One design's mean at one setting. */
+interface Mean extends Served {
+  mean: number;
 }
+
+/** The means of the first and the second design at each setting. */
+type MeasureAt = (points: ByPath[]) => Promise<[first: Mean, second: Mean][]>;
 
 const SEEDS_PER_SETTING = 6;
 const MIN_WALKS = 4;
@@ -120,44 +132,79 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     rejectMixedShares(scenarios, path, [(from + Math.min(to, 1)) / 2, to]);
 
   const ablations = partsStudy(scenario, pair);
-  const { rows } = await runStudy(
+  const { header, rows } = await runStudy(
     { designs: ablations.designs, vary: {}, seeds },
     (design) => names[isFirstDesign(design) ? 0 : 1],
   );
-  const { first, second } = selectUnablated(rows, ablations.mechanisms.length, measure);
+  const unablated = selectUnablated(rows, ablations.mechanisms.length);
+  const [first, second] = unablated.map((own) => own.map(({ measures }) => measures[measure]));
+  const served = unablated.map((own, i) => ({
+    name: names[i],
+    leftOut: leftOutOfRows(header.study, measure, own),
+  }));
+  const leftOut = served.flatMap(({ name, leftOut: own }) => (own ? [[name, own] as const] : []));
   const better = givenDirection ?? declaredDirection(measure, scenarios);
   const comparison = {
     means: { [names[0]]: estimate(first), [names[1]]: estimate(second) },
+    ...(leftOut.length > 0 && { leftOut: Object.fromEntries(leftOut) }),
     difference: difference(second, first),
     parts: partsOf(ablations, rows, measure),
     ...(better && { better }),
   };
+  const failures = describeFailures(comparison, measure);
+  if (failures) warnings.add(failures);
   if (Number.isNaN(comparison.difference.mean))
     warnings.add(`Some runs have no value for ${measure}, so neither design is ahead.`);
   if (!within) return withWarnings(comparison);
 
-  async function measureAt(points: ByPath[]): Promise<PairedValues> {
+  const measureAt: MeasureAt = async (points) => {
     const table = await runStudy({ designs, points, seeds: SEEDS_PER_SETTING });
-    const means = meansAt(table.header.study, table.rows, measure);
-    return { first: means[names[0]], second: means[names[1]] };
-  }
-  const sensitivity = await testSensitivity(
-    toRanges(scenario, within),
-    settings,
-    better ?? 'more',
-    measureAt,
-  );
+    const { study } = table.header;
+    const [firsts, seconds] = names.map((name) =>
+      rowsAt(study, table.rows, name).map((own) => ({
+        mean: meanOf(own.map(({ measures }) => measures[measure])),
+        leftOut: leftOutOfRows(study, measure, own),
+      })),
+    );
+    return firsts.map((one, i) => [one, seconds[i]]);
+  };
+  const ranges = toRanges(scenario, within);
+  const sensitivity = await testSensitivity(ranges, settings, better ?? 'more', measureAt);
+  const unfair = settings - (sensitivity?.holds?.settings ?? 0);
   if (!sensitivity)
     warnings.add(`Some runs within the ranges have no value for ${measure}, so the ranges were not judged.`);
+  else if (unfair > 0)
+    warnings.add(
+      `In ${unfair} of ${settings} sampled settings, the design that is ahead serves clearly less of the work, so they have no winner.`,
+    );
   return withWarnings({ ...comparison, ...sensitivity });
 }
 
-/** The results with every mechanism on. `partsStudy` names its designs "first MASK" and "second MASK", with a bit for each. */
-function selectUnablated(rows: readonly Row[], mechanismCount: number, metric: string): PairedValues {
+/** The work that the two means leave out, and whether that decides the comparison. Undefined if it is little. */
+export function describeFailures(
+  { means, leftOut = {}, better }: Comparison,
+  measure: string,
+): string | undefined {
+  const [first, second] = Object.entries(means).map(([name, { mean }]) => ({
+    name: `"${name}"`,
+    mean,
+    leftOut: leftOut[name],
+  }));
+  const failures = describeLeftOut([first, second]);
+  const verdict = leadsByFailing([first, second], better ?? 'more') ? ', so neither design wins' : '';
+  return failures && `${failures}. Only the rest counts in ${measure}${verdict}.`;
+}
+
+/** Whether the design with the better mean serves clearly less. */
+function leadsByFailing([first, second]: readonly Mean[], better: 'more' | 'less'): boolean {
+  const isFirstAhead = better === 'more' ? first.mean > second.mean : first.mean < second.mean;
+  return isFirstAhead ? servesLess(first, second) : servesLess(second, first);
+}
+
+/** Each design's rows with every mechanism on. `partsStudy` names them "first MASK" and "second MASK", with a bit for each. */
+function selectUnablated(rows: readonly Row[], mechanismCount: number): Row[][] {
   const allOn = (1 << mechanismCount) - 1;
-  const valuesOf = (name: string): number[] =>
-    rows.filter(({ design }) => design === name).map(({ measures }) => measures[metric]);
-  return { first: valuesOf(`first ${allOn}`), second: valuesOf(`second ${allOn}`) };
+  return ['first', 'second'].map((side) => rows.filter(({ design }) => design === `${side} ${allOn}`));
 }
 
 function toRanges(scenario: unknown, within: NonNullable<CompareOptions['within']>): Ranges {
@@ -177,7 +224,7 @@ async function testSensitivity(
   ranges: Ranges,
   settingCount: number,
   better: 'more' | 'less',
-  measureAt: (points: ByPath[]) => Promise<PairedValues>,
+  measureAt: MeasureAt,
 ): Promise<Pick<Comparison, 'holds' | 'effects'> | null> {
   const chance = new Chance(1, 'settings');
   const sampled = await measureAt(settingsWithin(ranges, settingCount, chance));
@@ -185,10 +232,13 @@ async function testSensitivity(
   const walkCount = Math.max(MIN_WALKS, Math.round(settingCount / (Object.keys(ranges).length + 1)));
   const walks = walksWithin(ranges, walkCount, chance);
   const walked = await measureAt(walks);
-  const differences = walked.second.map((value, i) => value - walked.first[i]);
-  if ([...sampled.first, ...sampled.second, ...differences].some(Number.isNaN)) return null;
+  if ([...sampled, ...walked].flat().some(({ mean }) => Number.isNaN(mean))) return null;
+  const fair = sampled.filter((pair) => !leadsByFailing(pair, better));
+  if (fair.length === 0) return {};
+  const [firsts, seconds] = [0, 1].map((side) => fair.map((pair) => pair[side].mean));
+  const differences = walked.map(([first, second]) => second.mean - first.mean);
   return {
-    holds: holds(sampled.second, sampled.first, better),
+    holds: holds(seconds, firsts, better),
     effects: effectsOf(ranges, walks, differences),
   };
 }

@@ -30,6 +30,7 @@ import { finishWatched } from './sandbox.ts';
 import { loadSource } from './source.ts';
 import { typedValues } from './typedValues.ts';
 import { MORE_TIME_HINT, RAISE_LIMIT_HINT, Warnings } from './warnings.ts';
+import { describeLeftOutOfRun } from './leftOut.ts';
 
 export interface RunOptions {
   /** Overrides the scenario's seed. */
@@ -156,6 +157,7 @@ function runOne({ scenario: written, commands }: RunSpec, options: RunOptions): 
   });
   const isBroken = hasBroken(options, ended);
   warnings.addAll(listWarnings(world, isBroken));
+  warnings.addAll(describeLeftOutOfRun(complete, measures));
   if (ended === 'events') {
     const elapsed = elapsedIn(world);
     const progress = seconds === undefined ? elapsed : `${elapsed} of ${seconds}`;

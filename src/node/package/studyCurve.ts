@@ -9,6 +9,8 @@ import type { Topology } from '../../engine/contract/topology.ts';
 import { fill } from '../../engine/contract/values.ts';
 import { resolveModule } from '../../engine/programs.ts';
 import { withoutUnfinished } from './unfinished.ts';
+import { fallsShort } from '../../analysis/statistics/leftOut.ts';
+import { leftOutOfRows } from '../../analysis/studies/leftOut.ts';
 
 /**
  * The number of agents that ran, which a topology such as a hypercube rounds. Only the topology is looked up, since a
@@ -24,6 +26,8 @@ export interface StudyCurve {
   pairs: Measurement[];
   /** The rows of the points at which some run has no value. The others are the lucky ones, and would bend a law. */
   leftOut: Row[];
+  /** The values of x that serve far less of the work than others, and so are no part of the curve either. */
+  failing: number[];
   /** The numbers of agents that were rounded to another. */
   rounded: { asked: number; ran: number }[];
 }
@@ -35,18 +39,22 @@ export function readStudyCurve(study: Study, rows: readonly Row[], x: string, me
       asked,
       ran: x === 'agents' ? countAgents(study, own[0]) : asked,
       own,
+      leftOut: leftOutOfRows(study, metric, own),
       isComplete: own.every(({ measures }) => Number.isFinite(measures[metric])),
     }),
   );
+  const complete = points.filter(({ isComplete }) => isComplete);
+  const failing = complete.filter((point) => fallsShort(point, complete));
   // Two sizes that are rounded alike give the same run for each seed, which must count once.
-  const runs = points
-    .filter(({ isComplete }) => isComplete)
+  const runs = complete
+    .filter((point) => !failing.includes(point))
     .flatMap(({ ran, own }) =>
       own.map(({ seed, measures }): [string, Measurement] => [`${ran} ${seed}`, [ran, measures[metric]]]),
     );
   return {
     pairs: [...new Map(runs).values()],
     leftOut: points.flatMap(({ own, isComplete }) => (isComplete ? [] : own)),
+    failing: failing.map(({ asked }) => asked),
     rounded: points
       .filter(({ asked, ran }) => x === 'agents' && asked !== ran)
       .map(({ asked, ran }) => ({ asked, ran })),

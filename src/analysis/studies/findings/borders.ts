@@ -2,6 +2,7 @@
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Point } from '../point.ts';
 import { isLead, relateEstimates, relateSeeds } from '../../statistics/relation.ts';
+import { fallsShort, servesLess } from '../../statistics/leftOut.ts';
 
 /** A change between neighbouring axis values: a new best design, or a jump in one design's metric. */
 export interface Border {
@@ -47,9 +48,10 @@ export function bordersOf(
 /** Whether a design's metric takes a large and significant step from `point` to the axis value `to`. */
 function isCliff(points: readonly Point[], point: Point, to: Value): boolean {
   // Where some seeds have no value, the mean of the others is biased.
-  const curve = points.filter(({ side, missed }) => side === point.side && !missed);
+  const complete = points.filter(({ side, missed }) => side === point.side && !missed);
+  const curve = complete.filter((one) => !fallsShort(one, complete));
   const next = curve.find(({ at }) => at === to);
-  if (!next || point.missed) return false;
+  if (!next || !curve.includes(point)) return false;
   const means = curve.map(({ mean }) => mean);
   const range = Math.max(...means) - Math.min(...means);
   const step = Math.abs(next.mean - point.mean);
@@ -60,7 +62,10 @@ function isCliff(points: readonly Point[], point: Point, to: Value): boolean {
 function winnerOf(points: readonly Point[], better: 'more' | 'less'): string | undefined {
   const wanted = better === 'more' ? 'ahead' : 'behind';
   return points.find((one) =>
-    points.every((other) => other === one || relateSeeds(one.outcomes, other.outcomes, 0) === wanted),
+    points.every(
+      (other) =>
+        other === one || (!servesLess(one, other) && relateSeeds(one.outcomes, other.outcomes, 0) === wanted),
+    ),
   )?.side;
 }
 

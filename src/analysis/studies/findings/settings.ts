@@ -2,7 +2,6 @@
 import { group } from 'd3';
 import type { Chance } from '../../../engine/contract/chance.ts';
 import type { ByPath, Row, Study } from '../study.ts';
-import { meanOf } from '../../statistics/interval.ts';
 
 /** The plausible range of a parameter. */
 export interface Range {
@@ -28,23 +27,12 @@ export function settingsWithin(ranges: Ranges, count: number, chance: Chance): B
   return points;
 }
 
-/** Mean of a measure at each of a study's `points`, by design; NaN where it did not run. */
-export function meansAt(
-  { points = [], designs }: Study,
-  rows: readonly Row[],
-  measure: string,
-): Record<string, number[]> {
-  const means: Record<string, number[]> = {};
-  for (const [design, patch] of Object.entries(designs)) {
-    const own = rows.filter((row) => row.design === design);
-    // Parameters that the design fixes or lacks do not distinguish its points.
-    const paths = Object.keys(own[0]?.values ?? {}).filter((path) => !Object.hasOwn(patch, path));
-    const keyOf = (values: ByPath): string => JSON.stringify(paths.map((path) => values[path]));
-    const rowsByPoint = group(own, ({ values }) => keyOf(values));
-    means[design] = points.map((point) => {
-      const here = rowsByPoint.get(keyOf(point));
-      return here ? meanOf(here.map(({ measures }) => measures[measure])) : Number.NaN;
-    });
-  }
-  return means;
+/** One design's rows at each of a study's `points`. There are none where it did not run. */
+export function rowsAt({ points = [], designs }: Study, rows: readonly Row[], design: string): Row[][] {
+  const own = rows.filter((row) => row.design === design);
+  // Parameters that the design fixes or lacks do not distinguish its points.
+  const paths = Object.keys(own[0]?.values ?? {}).filter((path) => !Object.hasOwn(designs[design], path));
+  const keyOf = (values: ByPath): string => JSON.stringify(paths.map((path) => values[path]));
+  const rowsByPoint = group(own, ({ values }) => keyOf(values));
+  return points.map((point) => rowsByPoint.get(keyOf(point)) ?? []);
 }

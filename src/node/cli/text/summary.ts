@@ -8,7 +8,7 @@ import {
   metricsOf,
   resolveMetricId,
 } from '../../../analysis/studies/metrics.ts';
-import { plan, scenarioOf } from '../../../analysis/studies/plan.ts';
+import { plan, sampleCells, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
 import { formatFixed } from '../../../engine/contract/format.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
@@ -24,14 +24,10 @@ import { DEFAULT_DESIGN, type DesignLabels } from '../../package/studyOptions.ts
 import { abbreviate, formatColumns, formatInterval } from './columns.ts';
 import { describeMetric, listModules, sharedItems } from './labels.ts';
 import { describeEnd } from './messages.ts';
+import { describeLeftOutOfStudy } from '../../package/leftOut.ts';
 
-/** The scenario of one cell for all those that have the same design and modules. */
-function sampleScenarios(study: Study, cells: readonly Cell[]): Scenario[] {
-  const keyOf = ({ design, values }: Cell): string =>
-    JSON.stringify([design, Object.entries(values).filter(([path]) => path.endsWith('.id'))]);
-  const samples = [...new Map(cells.map((cell) => [keyOf(cell), cell])).values()];
-  return samples.map((cell) => completeScenario(scenarioOf(study, cell)));
-}
+const sampleScenarios = (study: Study, cells: readonly Cell[]): Scenario[] =>
+  sampleCells(cells).map((cell) => completeScenario(scenarioOf(study, cell)));
 
 /** Explains the design and metric ids of a summary, and names the modules that all its rows share. */
 function studyLegend(study: Study, cells: readonly Cell[], labels: DesignLabels): string[] {
@@ -68,7 +64,7 @@ function formatMean(rows: readonly Row[], metric: string, isBinary: boolean): st
   return values.length > 0 ? `– (no value in ${rows.length - values.length})` : '–';
 }
 
-/** One line per point and design, followed by transitions and scaling laws. */
+/** The work that was not served, and then one line per point and design, followed by transitions and scaling laws. */
 export function summarizeStudy(study: Study, rows: readonly Row[], labels: DesignLabels): string {
   const { cells, shares: percentMetrics } = plan(study);
   // Percentages that are always 0 or 100 get a binomial interval.
@@ -90,6 +86,7 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
   const table = formatColumns([[...paths, 'design', 'seeds', 'ended', ...study.measure], ...lines]);
   const points = groups.map(({ group }) => pointOf(study, group, binaryMetrics));
   return [
+    ...describeLeftOutOfStudy(study, rows).map((sentence) => `${sentence}\n`),
     table,
     'Values are mean ± 95% confidence interval.',
     ...studyLegend(study, cells, labels),

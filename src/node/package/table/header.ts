@@ -37,10 +37,10 @@ const isCount = (value: unknown): boolean => Number.isSafeInteger(value) && Numb
 
 function isReadableStudy(study: unknown): boolean {
   if (!isObject(study)) return false;
-  const { vary, points = [], designs, measure, seeds } = study;
+  const { vary, points = [], designs, measure, seeds, leavesOut = [] } = study;
   const hasAxes = isObject(vary) && Object.values(vary).every(Array.isArray) && isListOf(points, isObject);
   const hasDesigns = isObject(designs) && Object.values(designs).every(isObject);
-  const hasMetrics = isListOf(measure, (name) => typeof name === 'string');
+  const hasMetrics = isListOf(measure, (name) => typeof name === 'string') && isListOf(leavesOut, isObject);
   return hasAxes && hasDesigns && hasMetrics && isCount(seeds);
 }
 

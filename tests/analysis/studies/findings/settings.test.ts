@@ -2,10 +2,15 @@ import { expect, test } from 'vitest';
 import { Chance } from '../../../../src/engine/math/chance.ts';
 import { holds } from '../../../../src/analysis/studies/findings/holds.ts';
 import { effectsOf, walksWithin } from '../../../../src/analysis/studies/findings/morris.ts';
-import { meansAt, settingsWithin } from '../../../../src/analysis/studies/findings/settings.ts';
+import { rowsAt, settingsWithin } from '../../../../src/analysis/studies/findings/settings.ts';
 import { runStudy } from '../../../../src/analysis/studies/runStudy.ts';
 import { Thread } from '../../../../src/analysis/studies/thread.ts';
+import { meanOf } from '../../../../src/analysis/statistics/interval.ts';
+import type { Row, Study } from '../../../../src/analysis/studies/study.ts';
 import { gossip } from '../gossip.ts';
+
+const secondsAt = (study: Study, rows: readonly Row[], design: string): number[] =>
+  rowsAt(study, rows, design).map((own) => meanOf(own.map(({ measures }) => measures['world.seconds'])));
 
 const ranges = {
   agents: { from: 4, to: 40, whole: true },
@@ -31,7 +36,7 @@ test('flooding beats gossip in all 30 sampled settings', async () => {
   const points = settingsWithin(ranges, 30, new Chance(2, 'settings'));
   const study = { ...gossip, vary: {}, points, seeds: 2 };
   const rows = (await runStudy(study, [new Thread()])).rows();
-  const means = meansAt(study, rows, 'world.seconds');
+  const means = { flooding: secondsAt(study, rows, 'flooding'), gossip: secondsAt(study, rows, 'gossip') };
   expect(holds(means.flooding, means.gossip, 'less')).toMatchObject({ settings: 30, share: 1 });
   expect(holds(means.flooding, means.gossip, 'less').low).toBeCloseTo(0.8865, 4);
   expect(() => holds([Number.NaN], [1])).toThrow('no setting in which both ran');
@@ -57,7 +62,7 @@ test('both latency and the number of agents affect the time to inform everyone',
   const points = walksWithin(ranges, 8, new Chance(4, 'walks'));
   const study = { ...gossip, vary: {}, points, designs: { gossip: {} }, seeds: 6 };
   const rows = (await runStudy(study, [new Thread()])).rows();
-  const effects = effectsOf(ranges, points, meansAt(study, rows, 'world.seconds').gossip);
+  const effects = effectsOf(ranges, points, secondsAt(study, rows, 'gossip'));
   expect(effects).toHaveLength(2);
   expect(effects.every(({ low }) => low > 0)).toBe(true);
 });

@@ -103,6 +103,7 @@ export const quadratics = defineEnvironment<typeof params, null>({
         unit: '',
         help: 'Distance from the global model to the minimizer of the mean loss, at the end of a run.',
         kind: 'cost',
+        compares: 'result',
         metric: 'learner.off-optimum',
         laws: [],
       },

@@ -138,6 +138,7 @@ export const EPISODE_LENGTH: ScalingMeasure = {
   unit: 'steps',
   help: 'Steps in the last completed episode of a run, averaged over agents.',
   kind: 'cost',
+  compares: 'time',
   metric: 'environment.steps',
   seeds: 4,
   laws: [],

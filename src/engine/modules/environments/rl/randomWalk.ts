@@ -91,6 +91,7 @@ export const randomWalk = defineEnvironment<typeof params, State>({
         unit: '',
         help: 'Root mean square difference between the learned and the true state values at the end of a run.',
         kind: 'cost',
+        compares: 'result',
         metric: 'environment.error',
         laws: [],
       },

@@ -20,6 +20,7 @@ const remainingError: ScalingMeasure = {
   unit: '',
   help: `The largest distance of an estimate from the true mean after ${SETTLING_ROUNDS} rounds.`,
   kind: 'cost',
+  compares: 'result',
   metric: 'protocol.error',
   laws: ['constant', 'power'],
   seeds: 12,

@@ -20,6 +20,7 @@ const ROUNDS_TO_ACCURACY: ScalingMeasure = {
   unit: '',
   help: 'A run is done when the test accuracy reaches the target.',
   kind: 'cost',
+  compares: 'time',
   metric: 'learner.rounds',
   until: { metric: 'learner.accuracy', label: 'Test accuracy (%)', direction: 'atLeast' },
   laws: TRAINING_LAWS,

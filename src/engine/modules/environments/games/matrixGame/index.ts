@@ -33,6 +33,7 @@ const EXPLOITABILITY: ScalingMeasure = {
   unit: '',
   help: 'Payoff that the players would gain by best responses at the end of a run. It is 0 at a Nash equilibrium.',
   kind: 'cost',
+  compares: 'result',
   metric: 'environment.exploitability',
   laws: [],
 };

@@ -26,6 +26,7 @@ const makespanRatio = ({ moves }: Values): ScalingMeasure => ({
   unit: '',
   help: `Each run draws a random shop with a machine for each agent. A central schedule gets at most ${MAX_MOVES} annealing moves.`,
   kind: 'cost',
+  compares: 'time',
   metric: 'environment.makespan',
   per: 'environment.bound',
   set: {

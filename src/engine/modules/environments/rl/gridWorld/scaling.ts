@@ -16,6 +16,7 @@ export const gridWorldScaling: Scaling = {
       unit: '',
       help: 'An agent has learned the route once three episodes in a row are within 1.5 times the shortest path.',
       kind: 'cost',
+      compares: 'time',
       metric: 'environment.stepsToKnow',
       set: { 'environment.ends': 'known' },
       until: 'verdict',
