@@ -7,7 +7,7 @@ import { type Catalog, findParameter, withValue } from './parameters.ts';
 /** A remedy that several obstacles share is listed once. */
 export const switchesOf = (display?: DisplaySettings): NamedSwitch[] =>
   (display?.obstacles ?? [])
-    .flatMap((obstacle) => [obstacle, obstacle.remedy])
+    .flatMap((obstacle) => [obstacle].concat(obstacle.remedy ?? []))
     .filter((one, i, all) => all.findIndex(({ path }) => path === one.path) === i);
 
 export const switchPaths = (display?: DisplaySettings): string[] =>
@@ -60,6 +60,16 @@ export const withOnly = (scenario: Scenario, obstacles: readonly Obstacle[], onl
     scenario,
   );
 
+/** The remedies that are off although their obstacles are on. */
+export const listUnusedRemedies = (
+  catalog: Catalog,
+  scenario: Scenario,
+  obstacles: readonly Obstacle[],
+): NamedSwitch[] =>
+  obstacles
+    .filter((obstacle) => isSwitchedOn(catalog, scenario, obstacle))
+    .flatMap(({ remedy }) => (remedy && !isSwitchedOn(catalog, scenario, remedy) ? remedy : []));
+
 /**
  * What to try next: the remedy of an obstacle that is on, or else the obstacle after it, which `replaces` it. A
  * `suggested` one comes first. Undefined after the last.
@@ -71,8 +81,8 @@ export function nextSwitch(
   suggested: Readonly<Record<string, unknown>> = {},
 ): { one: NamedSwitch; replaces?: boolean } | undefined {
   const isOn = (one: NamedSwitch): boolean => isSwitchedOn(catalog, scenario, one);
-  const unchecked = obstacles.find((obstacle) => isOn(obstacle) && !isOn(obstacle.remedy));
-  if (unchecked) return { one: unchecked.remedy };
+  const unused = listUnusedRemedies(catalog, scenario, obstacles).at(0);
+  if (unused) return { one: unused };
   const ordered = obstacles.toSorted((a, b) => Number(b.path in suggested) - Number(a.path in suggested));
   const latest = ordered.findLastIndex(isOn);
   const one = ordered.at(latest + 1);

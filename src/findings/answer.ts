@@ -94,6 +94,8 @@ export type CurveLayer =
     }
   /** A formula, for comparison. */
   | { kind: 'law'; label: string; x: readonly number[]; y: readonly number[] }
+  /** A design that the user could choose instead: a thin line with its name. */
+  | { kind: 'option'; label: string; x: readonly number[]; y: readonly number[] }
   /** A horizontal line, such as the demand. */
   | { kind: 'level'; label: string; y: number }
   /** The sizes at which some line has no point, because its runs failed or did not finish. */

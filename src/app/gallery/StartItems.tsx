@@ -6,7 +6,7 @@ import { showError } from '../common/store/errors.ts';
 import { openInPlayground } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
 
-async function openBlank(): Promise<void> {
+export async function openBlank(): Promise<void> {
   const { encodeLink } = await import('../../document/links/link.ts');
   const { blankDocument } = await import('../../document/presentation.ts');
   navigate(encodeLink(blankDocument));

@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { splitFragment, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
+import { DESIGN_LINK, splitFragment, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import { lessonLink, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { DEFAULT_AGENTS, MAX_AGENTS } from '../../content/overview/systems.ts';
 import { HeaderAction } from '../common/HeaderActions.tsx';
@@ -55,6 +55,7 @@ function Overview({ initial }: { initial: OverviewSettings }): ReactNode {
           >
             How far can you trust this?
           </button>
+          <a href={`#${DESIGN_LINK}`}>Design a team</a>
           <a href={`#${YOUR_SYSTEM_LINK}`}>Ask about your own system</a>
           <a href={`#${lessonLink(TOUR_ID)}`}>
             Take the tour <ArrowRight />

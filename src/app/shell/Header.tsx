@@ -23,19 +23,19 @@ interface Entry {
   staysOnPhone?: boolean;
 }
 
-/** The sections, with Your system after the Playground. Those two share a page, and each link returns to its own work. */
+/** Your system runs in the Playground, but belongs to Build, so the Playground's link returns to the other work. */
 function useEntries(current: SectionId): Entry[] {
   const latest = useStore(lastPlaygroundHash);
   const { yourSystem, other } = useStore(placesStore);
   const isYourSystem = latest === yourSystem || latest === YOUR_SYSTEM_LINK;
-  return sections.flatMap(({ id, label, home = id }) => {
-    const isCurrent = id === current;
-    if (id !== 'playground') return { label, hash: home, isCurrent };
-    return [
-      { label, hash: isYourSystem ? other : latest, isCurrent: isCurrent && !isYourSystem },
-      { label: 'Your system', hash: yourSystem, isCurrent: isCurrent && isYourSystem, staysOnPhone: true },
-    ];
-  });
+  const marked = current === 'playground' && isYourSystem ? 'build' : current;
+  const playground = isYourSystem ? other : latest;
+  return sections.map(({ id, label, home = id }) => ({
+    label,
+    hash: id === 'playground' ? playground : home,
+    isCurrent: id === marked,
+    staysOnPhone: id === 'build' || undefined,
+  }));
 }
 
 /** The links to the sections, Search and the main menu. The open section fills the slots with its own actions. */

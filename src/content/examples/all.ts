@@ -5,6 +5,7 @@ export { changingPictureExamples } from './changingPicture.ts';
 export { checkpointExamples } from './checkpoints.ts';
 export { commonsExamples } from './commons.ts';
 export { consensusExamples } from './consensus.ts';
+export { designATeamExamples } from './designATeam.ts';
 export { doctorExamples } from './doctors.ts';
 export { erasureCodingExamples } from './erasureCoding.ts';
 export { failureExamples } from './failures.ts';

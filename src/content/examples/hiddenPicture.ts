@@ -1,6 +1,11 @@
 import type { Obstacle } from '../schema/display.ts';
 import { defineExamples } from './define.ts';
-import { answerHiddenPicture, noteSharing, sendingLimit } from './hiddenPictureResult.ts';
+import {
+  answerHiddenPicture,
+  noteSharing,
+  sendingLimit,
+  type RemediedObstacle,
+} from './hiddenPictureResult.ts';
 import { hiddenPictureScenario } from './hiddenPictureScenario.ts';
 
 /**
@@ -12,7 +17,7 @@ const fromTheStart: Pick<Obstacle, 'restarts' | 'action'> = {
   action: { do: 'act', action: 'new-picture', agent: 0 },
 };
 
-const obstacles: readonly Obstacle[] = [
+const obstacles: readonly RemediedObstacle[] = [
   {
     label: 'Stragglers',
     path: 'faults.0.enabled',

@@ -17,6 +17,8 @@ import { SENDING_LIMIT, SENDING_LIMIT_TEXT } from './hiddenPictureScenario.ts';
 import { endsAhead, gains, lastPoint, sizeOf, upToBend, worsens } from './lines.ts';
 import { capitalize, count, listOf, spellNumber } from './resultPhrases.ts';
 
+export type RemediedObstacle = Obstacle & { remedy: NamedSwitch };
+
 const LIARS = 'faults.1.enabled';
 const LIAR_COUNT = 'faults.1.liars';
 const CRASHES = 'faults.3.enabled';
@@ -61,7 +63,7 @@ const isSwitchedOn = (run: Settings, { path, on = true }: NamedSwitch): boolean 
 const isLimited = (run: Settings): boolean => run.setting(sendingLimit.path) === sendingLimit.value;
 const isUnlimited = (run: Settings): boolean => run.setting(sendingLimit.path) === 0;
 
-function describeObstacles(run: Settings, present: readonly Obstacle[]): Reason | undefined {
+function describeObstacles(run: Settings, present: readonly RemediedObstacle[]): Reason | undefined {
   const unchecked = present.filter(({ remedy }) => !isSwitchedOn(run, remedy));
   if (unchecked.length === 1) return { text: unchecked[0].effect };
   if (unchecked.length > 1)
@@ -74,7 +76,11 @@ function describeObstacles(run: Settings, present: readonly Obstacle[]): Reason 
 }
 
 /** `losesRounds` says that the run completes fewer rounds than with neighbours, as check bytes can cause in a small group. */
-function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = false): Reason | undefined {
+function explain(
+  run: Settings,
+  obstacles: readonly RemediedObstacle[],
+  losesRounds = false,
+): Reason | undefined {
   // The wording holds for the example's own controls.
   if (run.hasOtherSettings || !(isLimited(run) || isUnlimited(run))) return undefined;
   const agents = Number(run.setting('agents'));
@@ -103,7 +109,7 @@ function explain(run: Settings, obstacles: readonly Obstacle[], losesRounds = fa
 }
 
 /** The headline's reason, as a note above the picture. */
-export function noteSharing(run: Settings, obstacles: readonly Obstacle[]): CauseNote | undefined {
+export function noteSharing(run: Settings, obstacles: readonly RemediedObstacle[]): CauseNote | undefined {
   const reason = explain(run, obstacles);
   if (reason?.text === POOLING) return { text: 'Sharing pools each agent’s few clues' };
   return reason && { text: capitalize(reason.text), isBad: !reason.helps };
@@ -171,7 +177,7 @@ function wordScaling(finding: Finding): Wording | undefined {
   return say`${marked(enough, capitalize(spellNumber(enough)))} agents together see every pixel, so ${named(neighbours, 'more add little')}. Talking to ${nameSharing(everyone)} makes a large group worse, because its messages queue up.`;
 }
 
-function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording | undefined {
+function wordSharing(finding: Finding, obstacles: readonly RemediedObstacle[]): Wording | undefined {
   const { current, hasOtherSettings, designs, at } = finding;
   if (designs.length < 3) return undefined;
   const { mean } = current.now;
@@ -197,7 +203,7 @@ function wordSharing(finding: Finding, obstacles: readonly Obstacle[]): Wording 
 
 function explainSharing(
   { designs: [neighbours, everyone], current: { setting }, at }: Finding,
-  obstacles: readonly Obstacle[],
+  obstacles: readonly RemediedObstacle[],
 ): Evidence {
   const { text } = explain({ setting, hasOtherSettings: false }, obstacles) ?? {};
   const harm = obstacles.some(({ effect }) => effect === text) && ` But ${text}.`;
@@ -212,7 +218,7 @@ function explainSharing(
   };
 }
 
-export const answerHiddenPicture = (obstacles: readonly Obstacle[]): ExampleAnswer => ({
+export const answerHiddenPicture = (obstacles: readonly RemediedObstacle[]): ExampleAnswer => ({
   word: (finding) => wordSharing(finding, obstacles),
   why: (finding) => explainSharing(finding, obstacles),
   metrics: [ROUNDS],

@@ -91,7 +91,7 @@ export function noteLeaders(
 export function noteRemedies({ scaling: { catalog, document } }: RankingSetup): string | undefined {
   const present = withLiveValues(document.scenario, document.commands);
   const switches = (document.display?.obstacles ?? [])
-    .map(({ remedy }) => remedy)
+    .flatMap(({ remedy }) => remedy ?? [])
     .filter((remedy) => isSwitchedOn(catalog, present, remedy));
   const modules = modulesOf(catalog, present)
     .filter(({ family, choice }) => family === 'remedies' && choice.enabled !== false)

@@ -23,13 +23,19 @@ const hasSameLines = (a: ScalingSetup, b: ScalingSetup): boolean =>
     return !wasThere && isSameValue(run.scenario, a.document.scenario);
   });
 
+/** Whether the earlier design is one of the present one's other options, and so has a line already. */
+const isOtherOption = (earlier: ScalingSetup, { catalog, otherOptions }: ScalingSetup): boolean =>
+  otherOptions.some(
+    ({ scenario }) => scenarioDifferences(catalog, scenario, earlier.document.scenario).length === 0,
+  );
+
 /** The ghost after a change from `previous` to `next`. A curve that was never finished does not become one. */
 export function followGhost(
   ghost: ScalingSetup | undefined,
   [previous, next]: readonly [ScalingSetup, ScalingSetup],
   isFinished: (setup: ScalingSetup) => boolean,
 ): ScalingSetup | undefined {
-  if (!hasSameLines(previous, next)) return undefined;
+  if (!hasSameLines(previous, next) || isOtherOption(previous, next)) return undefined;
   const pathsOf = (a: ScalingSetup, b: ScalingSetup): string =>
     String(listGhostChanges(a, b).map(({ path }) => path));
   const moved = pathsOf(previous, next);

@@ -10,10 +10,12 @@ import { faultBroughtBy } from '../../document/changes.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { agentLimit, findParameter, modulesOf, parametersOf, withValue } from '../../document/parameters.ts';
 import { swapDesign } from '../../document/revise.ts';
-import { isSwitchedOn, switchValue } from '../../document/switches.ts';
+import { listUnusedRemedies, switchValue } from '../../document/switches.ts';
 import { findGivenName } from '../../document/settingNames.ts';
 import { sliderEnds } from '../points/axis.ts';
 import type { Candidate, TrialSetup } from './trials.ts';
+import { buildsDesign } from '../../content/schema/rows.ts';
+import { listRowChanges } from './rowChanges.ts';
 
 const MAX_FURTHER_STOPS = 2;
 const VOTING = 'architecture.voting';
@@ -32,10 +34,9 @@ function undoesChange({ catalog, present, start }: TrialSetup, scenario: Scenari
 /** The remedies of all active obstacles together, since each alone may do little beside another obstacle. */
 function listSwitches(setup: TrialSetup): CandidateGroup {
   const { catalog, controls, present } = setup;
-  const remedies = (controls.display?.obstacles ?? [])
-    .filter((one) => isSwitchedOn(catalog, present, one) && !isSwitchedOn(catalog, present, one.remedy))
-    .map(({ remedy }) => remedy)
-    .filter((one) => !undoesChange(setup, withValue(present, one.path, switchValue(one, true))));
+  const remedies = listUnusedRemedies(catalog, present, controls.display?.obstacles ?? []).filter(
+    (one) => !undoesChange(setup, withValue(present, one.path, switchValue(one, true))),
+  );
   if (remedies.length === 0) return [];
   const scenario = remedies.reduce((all, one) => withValue(all, one.path, switchValue(one, true)), present);
   return [{ label: remedies.map(({ label }) => label).join(' + '), scenario }];
@@ -100,7 +101,7 @@ function listMenus({ catalog, controls, present }: TrialSetup): CandidateGroup[]
 }
 
 export interface Candidates {
-  /** What the page itself shows: the switches, the compared designs and the next sizes. */
+  /** What the page itself shows: the switches, the rows, the compared designs and the next sizes. */
   shown: CandidateGroup[];
   /** Mitigations, and the options of the modules' menus. */
   further: CandidateGroup[];
@@ -110,7 +111,8 @@ export interface Candidates {
 export function listCandidates(setup: TrialSetup): Candidates {
   const withoutUndoing = (group: CandidateGroup): CandidateGroup =>
     group.filter(({ scenario }) => !undoesChange(setup, scenario));
-  const shown = [listSwitches(setup), withoutUndoing(listDesigns(setup)), listLargerGroups(setup)];
+  const rows = buildsDesign(setup.controls.display) ? listRowChanges(setup).map(withoutUndoing) : [];
+  const shown = [listSwitches(setup), ...rows, withoutUndoing(listDesigns(setup)), listLargerGroups(setup)];
   const further = [...listMitigations(setup).map((one) => [one]), ...listMenus(setup)].map(withoutUndoing);
   const all = [...shown, ...further].flat();
   const isFirst = (candidate: Candidate): boolean =>

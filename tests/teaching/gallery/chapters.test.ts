@@ -55,8 +55,11 @@ it('the filter reads keywords in any case, and falls back to some of the words',
   expect(find('watts raft')).toEqual(expect.arrayContaining(['small-world-gossip', 'raft']));
 });
 
-it('every example has a thumbnail in both themes (npm run generate takes them)', () => {
+it('every example, and Your system, has a thumbnail in both themes (npm run generate takes them)', () => {
   const folder = 'src/app/gallery/thumbnails';
-  const wanted = idsOf(examples).flatMap((id) => [`${folder}/${id}-light.webp`, `${folder}/${id}-dark.webp`]);
+  const wanted = [...idsOf(examples), 'your-system'].flatMap((id) => [
+    `${folder}/${id}-light.webp`,
+    `${folder}/${id}-dark.webp`,
+  ]);
   expect(filesUnder(folder, /./).toSorted()).toEqual(wanted.toSorted());
 });

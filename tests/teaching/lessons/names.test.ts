@@ -7,6 +7,7 @@ import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { questionControls } from '../../../src/teaching/lessons/questionControls.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { switchesOf } from '../../../src/document/switches.ts';
 
 const catalog = describeCatalog();
 
@@ -14,11 +15,11 @@ function playgroundLabels(document: PlaygroundDocument, controls: readonly strin
   const params = controls.flatMap((path) => findParameter(catalog, document.scenario, path)?.param ?? []);
   const options = params.flatMap((param) => (param.kind === 'choice' ? param.options : []));
   const runs = document.pinned.length > 0 ? [document, ...document.pinned] : [];
-  const { obstacles = [] } = document.display ?? {};
-  const switches = obstacles
-    .flatMap((one) => [one, one.remedy])
-    .filter(({ path }) => controls.includes(path));
-  return [...params, ...options, ...switches, ...runs].flatMap(({ label }) => label ?? []);
+  const switches = switchesOf(document.display).filter(({ path }) => controls.includes(path));
+  const rows = (document.display?.rows ?? [])
+    .filter(({ id }) => controls.includes(id))
+    .flatMap((row) => [row, ...row.options]);
+  return [...params, ...options, ...switches, ...rows, ...runs].flatMap(({ label }) => label ?? []);
 }
 
 function questionLabels(link: string, controls: readonly string[]): string[] {

@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { trimPunctuation, YOUR_SYSTEM_LINK } from '../../../document/links/fragment.ts';
 import { questionPageOf } from '../../../document/links/questionPage.ts';
 
-export type SectionId = 'overview' | 'playground' | 'questions' | 'lessons' | 'traces' | 'evidence';
+export type SectionId = 'overview' | 'playground' | 'build' | 'questions' | 'lessons' | 'traces' | 'evidence';
 
 export interface Route {
   /** The URL fragment that was navigated to, without "#". `replaceHash` does not change it. */
@@ -20,7 +20,7 @@ export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 /** The Playground's latest fragment, so that leaving the section loses no work. */
 export const lastPlaygroundHash = createStore<string>(() => 'playground');
 
-/** The latest fragments of Your system and of the Playground's other documents, which each have a link in the header. */
+/** The latest fragments of Your system and of the Playground's other documents, to which Build and the header return. */
 export const placesStore = createStore(() => ({ yourSystem: YOUR_SYSTEM_LINK, other: 'playground' }));
 
 /** The fragment that was last read or written. The address changes before `hashchange` is dispatched. */
@@ -97,7 +97,11 @@ export function sectionOf(hash: string): SectionId {
   const page = questionPageOf(withoutHashSign(hash));
   if (page === 'playground') return page;
   if (page === 'paper') return 'evidence';
-  return name === 'overview' || name === 'lessons' || name === 'traces' || name === 'evidence'
+  return name === 'overview' ||
+    name === 'build' ||
+    name === 'lessons' ||
+    name === 'traces' ||
+    name === 'evidence'
     ? name
     : 'questions';
 }

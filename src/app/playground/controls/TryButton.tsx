@@ -1,4 +1,3 @@
-import { Check, Play } from 'lucide-react';
 import { type ReactNode, use, useState } from 'react';
 import { useStore } from 'zustand';
 import type { RunSpec } from '../../../content/schema/document.ts';
@@ -8,14 +7,14 @@ import { showError } from '../../common/store/errors.ts';
 import { CurveFirstContext, useController, usePlayground } from '../context.ts';
 import type { PlaygroundState } from '../store/state.ts';
 import type { RemedyOffer } from '../why/BestRemedy.tsx';
+import { SEARCHING, TryContent, type TryProps } from './TryContent.tsx';
 
 const loadBestRemedy = async () => (await import('../why/BestRemedy.tsx')).BestRemedy;
+const loadDesignSuggestion = async () => (await import('./DesignSuggestion.tsx')).DesignSuggestion;
 
-interface TryButtonProps {
-  text: string;
-  isDone?: boolean;
-  /** Absent if the visitor has to make the change by hand. */
-  onClick?: () => void;
+/** The suggestion for a design that is built from rows. */
+export function DesignTryButton(props: { onward?: TryProps }): ReactNode {
+  return <Lazy load={loadDesignSuggestion} props={props} placeholder={<TryContent {...SEARCHING} />} />;
 }
 
 function seeksRemedy({ document, session, showsWhy }: PlaygroundState): boolean {
@@ -25,7 +24,7 @@ function seeksRemedy({ document, session, showsWhy }: PlaygroundState): boolean 
 }
 
 /** An example's suggestion. With “Why?” closed, the best remedy takes its place once a change has done harm. */
-export function TryButton(suggestion: TryButtonProps): ReactNode {
+export function TryButton(suggestion: TryProps): ReactNode {
   const controller = useController();
   const { scenario, commands } = usePlayground('document');
   const hasCurve = use(CurveFirstContext);
@@ -42,28 +41,15 @@ export function TryButton(suggestion: TryButtonProps): ReactNode {
       showError(error);
     }
   }
-  function chooseContent(): TryButtonProps {
+  function chooseContent(): TryProps {
     // One remedy at a time: the next is offered after the next change.
     if (applied?.scenario === scenario && applied.commands === commands)
       return { text: `Applied: ${applied.label}`, isDone: true };
     return offer ? { text: `Try: ${offer.label}`, onClick: () => void applyOffer(offer) } : suggestion;
   }
-  const { text, isDone = false, onClick } = chooseContent();
   return (
     <>
-      {/* It stays a button, so that it keeps the focus. */}
-      {(onClick ?? isDone) ? (
-        <button
-          type="button"
-          className="playground-try"
-          aria-disabled={isDone}
-          onClick={isDone ? undefined : onClick}
-        >
-          {isDone ? <Check /> : <Play />} {text}
-        </button>
-      ) : (
-        <p className="playground-try muted">{text}</p>
-      )}
+      <TryContent {...chooseContent()} />
       {isSeeking && <Lazy load={loadBestRemedy} props={{ onFound: setOffer }} />}
     </>
   );

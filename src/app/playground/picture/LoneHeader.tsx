@@ -7,7 +7,7 @@ import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
-import { useHeaders } from './PaneFigures.tsx';
+import { FurtherFigures, useHeaders } from './PaneFigures.tsx';
 
 /** A run without a name of its own is named after its main module. */
 function useRunName(): string {
@@ -29,6 +29,9 @@ export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
     <div className="playground-lone-header" style={runStyle(0)}>
       <span className="playground-run-name">{runName}</span>
       <LargeFigure figure={figure} />
+      <div className="playground-lone-figures">
+        <FurtherFigures run={0} header={figure} />
+      </div>
       <CauseNote run={0} />
     </div>
   );

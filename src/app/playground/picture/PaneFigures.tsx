@@ -5,7 +5,7 @@ import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
 import { formatQuantity } from '../../common/format.ts';
 import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
-import { useCharts, useRunNotes, useOptionalSession, usePlayground, useSession } from '../context.ts';
+import { useCharts, useRunNotes, useOptionalSession, usePlayground } from '../context.ts';
 import { useHeadlineMetric } from '../headline/useHeadlineMetric.ts';
 import { useScores } from '../headline/useScores.ts';
 import { useSnapshot } from '../headline/useSnapshot.ts';
@@ -67,15 +67,13 @@ function useSteadyHeader(header: PaneFigure | undefined, isCatchingUp = false): 
   return { ...header, value: last && last.live === undefined ? last.value : value, isStale: true };
 }
 
-/** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
-export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
-  const { metrics } = useSession().data.recording;
+/** The figures that the document wants beside a run's large one. */
+export function FurtherFigures({ run, header }: { run: number; header?: PaneFigure }): ReactNode {
+  const metrics = useOptionalSession()?.data.recording.metrics ?? [];
   const snapshot = useSnapshot();
   const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
-  const header = useSteadyHeader(useHeaders()(run), isCatchingUp);
   const { figures = [], labels = {} } = usePlayground('document').display ?? {};
-  const rule = useRules().at(run);
-  const lines = (header?.isLack ? [] : figures)
+  return (header?.isLack ? [] : figures)
     .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
     .map(({ id, label, unit, help }) => {
       const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
@@ -86,6 +84,14 @@ export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
         </p>
       );
     });
+}
+
+/** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
+export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
+  const snapshot = useSnapshot();
+  const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
+  const header = useSteadyHeader(useHeaders()(run), isCatchingUp);
+  const rule = useRules().at(run);
   return (
     <>
       <LargeFigure
@@ -95,7 +101,7 @@ export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
       <div className="playground-figures">
         <CauseNote run={run} />
         {rule && <p>{rule}</p>}
-        {lines}
+        <FurtherFigures run={run} header={header} />
       </div>
     </>
   );

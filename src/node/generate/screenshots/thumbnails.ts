@@ -6,6 +6,13 @@ import { timeAfter } from '../../../document/links/pacing.ts';
 import type { Example } from '../../../content/examples/example.ts';
 import { examples } from '../../../content/examples/index.ts';
 import { type Shot, saveWebp, waitUntilIdle } from './capture.ts';
+import { yourSystem } from '../../../content/yourSystem/yourSystem.ts';
+import { YOUR_SYSTEM_LINK } from '../../../document/links/fragment.ts';
+
+type Pictured = Pick<Example, 'id' | 'document' | 'action'>;
+
+/** Build also has a card for Your system. */
+const pictured: readonly Pictured[] = [...examples, { id: YOUR_SYSTEM_LINK, document: yourSystem }];
 
 const WIDTH = 480;
 const ASPECT_RATIO = 8 / 5;
@@ -42,7 +49,7 @@ const framings: Record<string, Framing> = {
 };
 
 /** Runs that stand side by side are reduced to the first, which then fills the thumbnail. */
-function frameDocument({ document, action = {} }: Example, framing: Framing): PlaygroundDocument {
+function frameDocument({ document, action = {} }: Pictured, framing: Framing): PlaygroundDocument {
   const { main, compared } = document.view;
   const time = framing.time ?? document.display?.stillAt ?? timeAfter(document.view, WATCHED_SECONDS);
   const view = { ...document.view, start: time, seeds: framing.keepsSeeds ? document.view.seeds : undefined };
@@ -66,7 +73,7 @@ async function waitUntilStill(page: Page): Promise<void> {
   if (!before.equals(await page.screenshot())) await waitUntilStill(page);
 }
 
-async function takeThumbnails(example: Example, page: Page, address: string): Promise<void> {
+async function takeThumbnails(example: Pictured, page: Page, address: string): Promise<void> {
   const framing = framings[example.id] ?? {};
   const { width = WIDTH } = framing;
   const height = width / ASPECT_RATIO;
@@ -99,7 +106,7 @@ async function takeThumbnails(example: Example, page: Page, address: string): Pr
   }
 }
 
-export const thumbnailShots: Shot[] = examples.map((example) => ({
+export const thumbnailShots: Shot[] = pictured.map((example) => ({
   name: example.id,
   group: 'thumbnails',
   take: (page, address) => takeThumbnails(example, page, address),

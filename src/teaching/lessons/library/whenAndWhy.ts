@@ -491,6 +491,7 @@ export const whenAndWhy: BuiltInLesson = {
     steps,
     takeaway: 'More agents help while each one adds more than it costs.',
     links: [
+      { label: 'Design a team yourself', url: '#playground?example=design-a-team' },
       { label: 'Find a hidden cause yourself', url: '#lessons/find-the-cause' },
       { label: 'Try it on your own system', url: '#your-system' },
       { label: 'Compare designs yourself', url: '#playground?example=hidden-picture&compare=topology' },

@@ -54,6 +54,8 @@ function layerSeries(layer: Layer): readonly ChartSeries[] {
     }
     case 'law':
       return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: true }];
+    case 'option':
+      return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: false, isThin: true }];
     case 'styled':
       return layer.series;
     case 'level':

@@ -53,6 +53,13 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
     },
     {
       kind: 'Section',
+      title: 'Build',
+      description: 'Design a team, model an LLM workflow, or size your own system.',
+      keywords: 'make, create, paste a Mermaid chart',
+      target: 'build',
+    },
+    {
+      kind: 'Section',
       title: 'Lessons',
       description: 'Guided steps with predictions and challenges, to take, to present or to set as homework.',
       keywords:

@@ -224,10 +224,11 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
   });
 }
 
-const weightOf = ({ faint, decoration, isFaded }: ChartSeries): { width: number; opacity?: number } =>
-  faint
-    ? { width: 1, opacity: 0.55 }
-    : { width: decoration ? 2.5 : 3.25, opacity: isFaded ? FADED_OPACITY : undefined };
+function weightOf({ faint, isThin, decoration, isFaded }: ChartSeries): { width: number; opacity?: number } {
+  if (faint) return { width: 1, opacity: 0.55 };
+  if (isThin) return { width: 1.25 };
+  return { width: decoration ? 2.5 : 3.25, opacity: isFaded ? FADED_OPACITY : undefined };
+}
 
 function drawSeries(surface: Surface, layout: ChartLayout, series: ChartSeries, style: SeriesStyle): void {
   if (series.isRange) {
