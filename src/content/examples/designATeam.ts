@@ -114,7 +114,11 @@ export const designATeamExamples = defineExamples([
     obstacles,
     mainFigure: 'environment.output',
     figures: ['environment.failed', 'environment.cost'],
-    labels: { 'environment.failed': 'Failed', 'environment.cost': 'Cost a second' },
+    labels: {
+      'environment.output': 'Tasks solved a second',
+      'environment.failed': 'Failed',
+      'environment.cost': 'Cost a second',
+    },
     sliderStops: { agents: [1, 2, 4, 8, 16, 24, 32, 48, 64] },
     stillAt: 20,
     slidersReplayFrom: 0,
