@@ -11,7 +11,7 @@ export interface ThreadPool {
   runners: Runner[];
   /** The same threads as runners of program checks. */
   checkers: CheckRunner[];
-  /** Rejects if a worker crashes. Never resolves. */
+  /** Rejects if a worker crashes or exits. Never resolves. */
   failure: Promise<never>;
   close: () => Promise<unknown>;
 }
@@ -30,7 +30,15 @@ function startWorker(): Worker {
 export function createThreadPool(count: number): ThreadPool {
   const workers = Array.from({ length: count }, startWorker);
   const failure = new Promise<never>((_, reject) => {
-    for (const worker of workers) worker.once('error', reject);
+    for (const worker of workers) {
+      worker.once('error', reject);
+      // Comlink never settles a call to a thread that is gone.
+      worker.once('exit', (code) =>
+        reject(
+          new Error(`a worker thread exited with code ${code}; does a custom module call process.exit?`),
+        ),
+      );
+    }
   });
   // Avoids an unhandled rejection if nobody is waiting for it.
   failure.catch(() => undefined);

@@ -130,6 +130,23 @@ it('registers a custom module on the command line', () => {
   expect(run(COMMAND, ['--register', 'shout.js', 'describe', 'protocol.shout'])).toContain('protocol.reach');
 });
 
+it('stops a study whose thread exits, and keeps the finished rows', () => {
+  const shout = readFileSync(file('tarball/shout.js'), 'utf8');
+  file('tarball/exits.js', shout.replace(/onTimer\(.*\{/, '$& if (host.n > 8) process.exit(1);'));
+  const scenario = { version: 1, seed: 1, agents: 8, topology: { id: 'ring' }, network: { id: 'constant' } };
+  file(
+    'tarball/exits.json',
+    JSON.stringify({ ...scenario, protocol: { id: 'shout' }, environment: { id: 'facts' } }),
+  );
+  const options =
+    '--vary agents=8,16 --seeds 1 --threads 1 --seconds 5 --metric world.sent --out exits.jsonl';
+  expect(() =>
+    run(COMMAND, ['--register', 'exits.js', 'study', 'exits.json', ...options.split(' ')]),
+  ).toThrow(/exit 2\n[^]*a worker thread exited with code 1/);
+  const [, ...rows] = readFileSync(file('tarball/exits.jsonl'), 'utf8').trim().split('\n');
+  expect(rows.map((row) => JSON.parse(row).values)).toEqual([{ agents: 8 }]);
+});
+
 it('fails for an unknown evidence family', () => {
   expect(() => run(COMMAND, ['evidence', '--family', 'nope'])).toThrow(/exit 2\n[^]*nope/);
 });

@@ -103,6 +103,22 @@ describe('after an engine change', () => {
     expect(read(out)).toMatchObject({ header: { previousEngines: ['older'] }, rows: { length: 12 } });
   });
 
+  it('repeats every stored run, and so finds a change in any one of them', async () => {
+    const many = { ...options, seeds: 12, out: file('many.csv') };
+    await study(many);
+    const lines = contentsOf(many.out)
+      .replace(/"engine":"\w+"/, '"engine":"older"')
+      .split('\n');
+    for (const line of [3, 6, 20, 33]) {
+      file('many.csv', lines.with(line, lines[line].replace(/\d+$/, '99999')).join('\n'));
+      await expect(study(many)).rejects.toThrow('had world.sent = 99999');
+    }
+    file('many.csv', lines.join('\n'));
+    const counts = new Set<number>();
+    await study({ ...many, onProgress: (done) => counts.add(done) });
+    expect(counts.size).toBe(48);
+  });
+
   it('refuses and leaves the table intact if a result differs', async () => {
     const changed = older.replace(/\d+\n$/, '99999\n');
     const out = file('changed.csv', changed);

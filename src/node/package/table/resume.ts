@@ -12,8 +12,6 @@ import { checkOutputPath } from './format.ts';
 import { findStudyDifference, type Header } from './header.ts';
 import { loadTable } from './read.ts';
 
-const MAX_SAMPLED_GROUPS = 200;
-const EXTRA_SAMPLES = 20;
 const SLICE_MS = 50;
 /** The id under which the threads repeat stored runs. Ordinary studies are numbered from 1. */
 const VERIFICATION_ID = 0;
@@ -23,21 +21,9 @@ interface ResumeContext {
   runners: readonly Runner[];
   signal?: AbortSignal;
   warn: (warning: string) => void;
-}
-
-/** Up to `count` items spread over a list. Golden-ratio steps avoid falling in step with the study's grid. */
-function spread<T>(items: readonly T[], count: number): readonly T[] {
-  if (items.length <= count) return items;
-  return Array.from(
-    { length: count },
-    (_, i) => items[Math.floor(((i * 0.618033988749895) % 1) * items.length)],
-  );
-}
-
-/** One row for each cell and each way in which its runs ended, plus a few from the whole table. */
-function sampleRows(rows: readonly Row[], cellCount: number): Row[] {
-  const groups = new Map(rows.map((row) => [`${row.run % cellCount} ${row.ended}`, row]));
-  return [...new Set([...spread([...groups.values()], MAX_SAMPLED_GROUPS), ...spread(rows, EXTRA_SAMPLES)])];
+  onNotice?: (notice: string) => void;
+  /** Counts the stored runs that have been repeated. */
+  onProgress?: (done: number, total: number) => void;
 }
 
 const flattenRow = ({ design, seed, ended, values, measures }: Row): Record<string, unknown> => ({
@@ -61,14 +47,17 @@ function findRowDifference(stored: Row, fresh: Row): string | null {
 async function findChangedResult(
   { study }: Header,
   rows: readonly Row[],
-  { cells, runners, signal }: ResumeContext,
+  { cells, runners, signal, onProgress }: ResumeContext,
 ): Promise<string | null> {
-  const queue = [...rows];
+  // The threads share one iterator, so that each row is repeated once.
+  const queue = rows.values();
+  let done = 0;
   const { seed } = study.scenario as { seed: number };
   let difference: string | null = null;
   const verifyOn = async (runner: Runner): Promise<void> => {
     await runner.open(VERIFICATION_ID, study);
-    for (let row = queue.shift(); row && difference === null; row = queue.shift()) {
+    for (const row of queue) {
+      if (difference !== null) break;
       const run = runOf(cells, row.run % cells.length, Math.floor(row.run / cells.length), seed);
       // A runner works for one slice of time, and returns no row until the run has finished.
       let fresh: Row | undefined;
@@ -77,6 +66,7 @@ async function findChangedResult(
         [fresh] = await runner.work(VERIFICATION_ID, [run], SLICE_MS);
       }
       difference ??= findRowDifference(row, fresh);
+      onProgress?.(++done, rows.length);
     }
     await runner.close(VERIFICATION_ID);
   };
@@ -113,13 +103,15 @@ export async function prepareResume(
 
   const engines = new Set(header.previousEngines);
   if (header.engine !== requested.engine && rows.length > 0) {
-    const sample = withoutUnfinished(requested.study, sampleRows(rows, cellCount));
-    const change = await findChangedResult(requested, sample, context);
+    const runs = countOf(rows.length, 'runs');
+    context.onNotice?.(`${path} was written by another engine. Repeating its ${runs} to check them.`);
+    // A change may affect only a few runs, so no sample will do.
+    const change = await findChangedResult(requested, withoutUnfinished(requested.study, rows), context);
     if (change !== null)
       refuse(`results have changed since version ${header.murmuration}, engine ${header.engine} (${change})`);
     engines.add(header.engine);
     context.warn(
-      `${path} was written by engine ${header.engine}. Repeated ${sample.length} of ${countOf(rows.length, 'runs')} with identical results; resuming.`,
+      `${path} was written by engine ${header.engine}. Repeated its ${runs} with identical results; resuming.`,
     );
   }
   // A table never shrinks: asking for fewer seeds keeps the stored rows.
