@@ -57,12 +57,10 @@ function resultWith(report: ModelReport, kind: Selection, affordable: number): E
   const recorded = curve.at(n - 1)?.[kind];
   // The interval is that of one run, and a recorded value is the mean of several.
   const runs = Math.max(1, curve.length / n);
-  // The single forecast of pass@n is too high if tasks are impossible, so its whole interval is compared.
-  const centres = forecast.map(({ value, low, high }) => (isRangeOnly(kind) ? (low + high) / 2 : value));
   return {
     report,
     n,
-    mean: recorded ?? interpolate(centres),
+    mean: recorded ?? interpolate(forecast.map(({ value }) => value)),
     half: interpolate(forecast.map(({ low, high }) => (high - low) / 2)) / Math.sqrt(runs),
     isRecorded: recorded !== undefined,
   };

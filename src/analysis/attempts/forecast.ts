@@ -23,7 +23,7 @@ export interface ForecastPoint {
   n: number;
   /** The most frequent answer is correct. Null if the answers allow no vote. */
   vote: ForecastValue | null;
-  /** At least one attempt is correct. */
+  /** At least one attempt is correct. Only a range is known, and `value` is its middle, as for `checked`. */
   pass: ForecastValue;
   /** With the checker that the options describe, if they do. */
   checked?: ForecastValue;
@@ -140,6 +140,12 @@ function allowFor(forecast: ForecastValue, other: ForecastValue, ceiling: number
   };
 }
 
+/** The estimate that takes every task for possible is too high if some are not, and the pilot cannot tell. */
+const centreOnRange = (range: ForecastValue): ForecastValue => ({
+  ...range,
+  value: (range.low + range.high) / 2,
+});
+
 /**
  * The moments for each size, computed without simulation. `posterior` lists the Beta(a, b) distributions that the
  * tasks' chances may come from, each with its probability as `weight`.
@@ -218,8 +224,8 @@ export function forecastAttempts(
     return {
       n: sizes[at],
       vote: hasAnswers ? allowFor(toForecastValue(vote, tasks.length, voteError), pass, pass.value) : null,
-      pass,
-      ...(checked && { checked: checked[at] }),
+      pass: centreOnRange(pass),
+      ...(checked && { checked: centreOnRange(checked[at]) }),
     };
   });
 }

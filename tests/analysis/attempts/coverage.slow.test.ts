@@ -38,9 +38,16 @@ it.each([30, 200, 1000])('the interval of pass@64 holds if a fifth of %i tasks a
   expect(held.length).toBeGreaterThanOrEqual(7);
 });
 
-it('pass@64 comes near the truth once there are enough tasks to show that some are impossible', () => {
+it('gives the middle of the range as the value of pass@n and of a checker', () => {
+  const generate = generators['a fifth of the tasks impossible'];
+  const { tallies } = evaluate(generate, { tasks: 200, pilot: 5, n: 64, seed: 1 });
+  const [{ pass, checked }] = forecastAttempts(tallies, false, [64], { catches: 0.9, alarms: 0.1 });
+  for (const { value, low, high } of [pass, checked!]) expect(value).toBe((low + high) / 2);
+});
+
+it('the low end of pass@64 comes near the truth once there are enough tasks to show that some are impossible', () => {
   const generate = generators['a fifth of the tasks impossible'];
   const { tallies, pass } = evaluate(generate, { tasks: 20_000, pilot: 5, n: 64, seed: 1 });
   const [forecast] = forecastAttempts(tallies, false, [64]);
-  expect(Math.abs(forecast.pass.value - pass)).toBeLessThan(2);
+  expect(Math.abs(forecast.pass.low - pass)).toBeLessThan(2);
 });

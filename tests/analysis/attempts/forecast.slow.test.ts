@@ -18,7 +18,7 @@ it.each([
     correctAnswers: new Map([['right', 400]]),
   }));
   const [one, three] = forecastAttempts(tasks, true, [1, 3]);
-  expect(three.pass.value).toBeCloseTo(78.4, 0);
+  expect(three.pass.high).toBeCloseTo(78.4 + Z_90 * Math.sqrt((78.4 * 21.6) / 50), 0);
   // The vote is simulated on 20,000 tasks, with a standard error below 0.35 points.
   expect(Math.abs(Number(three.vote?.value) - vote)).toBeLessThan(4 * 0.35);
   expect(one.pass.low).toBeCloseTo(40 - Z_90 * Math.sqrt((40 * 60) / 50), 0);

@@ -225,7 +225,7 @@ describe('models on the same budget', () => {
 
   it('are compared by the whole range of a forecast of pass@n', () => {
     const report = withoutVotes(small());
-    Object.assign(report.forecast[2].pass, { low: 74, high: 92 });
+    Object.assign(report.forecast[2].pass, { value: 83, low: 74, high: 92 });
     expect(compare(report, big(76, 8))).toMatch(
       /too close to call: "small" is forecast to solve 74\.0% to 92\.0% with the best of 8/,
     );
