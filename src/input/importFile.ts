@@ -5,7 +5,7 @@ import { normalizeText } from './decode.ts';
 import { guessKind, type KindGuess } from './detectKind.ts';
 import { withFormatDirective } from './graph/formats.ts';
 import { importData, type ImportedData } from './importData.ts';
-import { parseJson } from './json.ts';
+import { parseJson, unwrapJson } from './json.ts';
 import { DATA_KINDS, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
 import { createReport, type ImportReport } from './report.ts';
 
@@ -89,6 +89,9 @@ export function importFile(
   // Only a dataset has a target, and only a workflow has kinds of node.
   const chosen =
     options.kind ?? (options.nodes && 'workflow') ?? (options.target === undefined ? undefined : 'dataset');
+  const json = unwrapJson(text);
+  // The lines of a wrapped scenario could pass for a table.
+  if (!chosen && json !== text && json.trim() !== '' && isDocument(json)) return null;
   const guess: KindGuess | null = chosen ? { kind: chosen } : guessKind(text, fileName);
   if (!guess) {
     if (isDocument(text)) return null;

@@ -12,6 +12,15 @@ export function parseJson(text: string): unknown {
   }
 }
 
+const FENCED_BLOCK = /^[ \t]*(?:```|~~~)(?:json\w?|js|javascript)? *\r?\n(.*?)^[ \t]*(?:```|~~~)/ms;
+const LEADING_COMMENT = /\s*(?:(?:\/\/|#).*|\/\*[^]*?\*\/)/gy;
+
+/** The text without what surrounds JSON that was copied from a chat or a page: a Markdown code fence, and comments above it. */
+export function unwrapJson(text: string): string {
+  if (/^\s*\{/.test(text)) return text;
+  return (FENCED_BLOCK.exec(text)?.[1] ?? text).replace(LEADING_COMMENT, '');
+}
+
 export const expectObject = (value: unknown, path: string): JsonObject =>
   isObject(value) ? value : rejectValue(path, value, 'an object');
 
