@@ -19,10 +19,13 @@ export function formatColumns(rows: readonly (readonly string[])[], alignsNumber
     .join('\n');
 }
 
+/** A half-width below this share of the mean is only the rounding of floating-point sums. */
+const ROUNDING = 1e-9;
+
 /** "43.2 ± 1.4", rounded to two significant digits of the half-width. */
 export function formatInterval({ mean, half }: { mean: number; half: number }): string {
   if (!Number.isFinite(half)) return formatNumber(mean, 4);
-  if (half <= 0) return formatNumber(mean, 6);
+  if (half <= ROUNDING * Math.abs(mean)) return formatNumber(mean, 6);
   const decimals = Math.max(0, 1 - Math.floor(Math.log10(half)));
   return `${formatFixed(mean, decimals)} ± ${formatFixed(half, decimals)}`;
 }
