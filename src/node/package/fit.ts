@@ -121,7 +121,10 @@ function selectFromText(
   if (traces) {
     const [size, first] = traces.columns;
     const { reading } = chooseReading(traces, { x: x ?? size, y: y ?? first, kind, group: [] });
-    return { ...reading, groups: groupsOf(traces, reading), warnings: [] };
+    const groups = groupsOf(traces, reading);
+    const missing = traces.rows.length - (groups.at(0)?.pairs.length ?? 0);
+    const gap = `Left out ${missing} of ${traces.rows.length} runs, which ended in an error or record no ${reading.y}.`;
+    return { ...reading, groups, warnings: missing > 0 ? [gap] : [] };
   }
   const columns = group === undefined ? undefined : splitColumnNames(group === 'none' ? '' : group);
   // `reading` says which columns were chosen for the size, the value and the groups.

@@ -15,10 +15,14 @@ interface Column {
   read(trace: SummarizedTrace): number | null;
 }
 
+/** A run that ended in an error has only a score, because it would look fast and cheap. */
 const VALUE_COLUMNS: Column[] = [
-  { name: 'time', read: (trace) => trace.durationSeconds },
-  { name: 'tokens', read: (trace) => addKnown(trace.inputTokens, trace.outputTokens) },
-  { name: 'cost', read: (trace) => trace.cost.dollars },
+  { name: 'time', read: (trace) => (trace.failed ? null : trace.durationSeconds) },
+  {
+    name: 'tokens',
+    read: (trace) => (trace.failed ? null : addKnown(trace.inputTokens, trace.outputTokens)),
+  },
+  { name: 'cost', read: (trace) => (trace.failed ? null : trace.cost.dollars) },
   { name: 'score', read: (trace) => trace.score },
 ];
 

@@ -4,7 +4,7 @@ import type { Run } from '../../../src/extras/traces/groups/runs.ts';
 
 /** Forty runs, of which the first `scored` fail and succeed in turn. */
 function groupOf(name: string, scored: number): RunGroup {
-  const unmeasured = { task: null, seconds: null, tokens: null, dollars: null };
+  const unmeasured = { row: { failed: false }, task: null, seconds: null, tokens: null, dollars: null };
   const runs = Array.from(
     { length: 40 },
     (_, i) => ({ ...unmeasured, score: i < scored ? i % 2 : null }) as Run,

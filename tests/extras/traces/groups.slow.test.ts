@@ -24,6 +24,7 @@ const runs = (
       task_id: task?.(index) ?? '',
     }),
   }));
+const finishedTeam = teamSpans.with(-1, { ...teamSpans.at(-1), status: {} });
 const outcomes = (...parts: [score: number, count: number][]): number[] =>
   parts.flatMap(([score, count]) => Array(count).fill(score));
 const summarize = (files: TraceFile[], options: SummaryOptions = { groupBy: 'folder' }) =>
@@ -140,7 +141,7 @@ describe('comparing groups', () => {
 it('gives the Scaling view each run’s size and a breakdown that sums to its time', () => {
   const { traces } = parseTraces([
     ...runs('solo', 1, [1]),
-    { name: 'runs/trip/0.json', content: lines(request(teamSpans)) },
+    { name: 'runs/trip/0.json', content: lines(request(finishedTeam)) },
   ]);
   const report = reportGroups(
     traces.map(runRow),
@@ -152,7 +153,7 @@ it('gives the Scaling view each run’s size and a breakdown that sums to its ti
     table.rows.map((row) => names.map((name) => row[table.columns.indexOf(name)]));
   expect(cells([table.x, table.y, 'Score (% success)'])).toEqual([
     [1, 1, 100],
-    [3, 107, 0],
+    [3, 107, null],
   ]);
   expect(cells(table.breakdowns.find(({ column }) => column === table.y)?.parts)).toEqual([
     [1, 0, 0, 0],
@@ -184,7 +185,7 @@ describe('a table of scores', () => {
 it('breaks down only the plotted column', () => {
   const { traces } = parseTraces([
     { name: 'runs/solo/0.json', content: lines(request([span('1', 0, 1, call(), { traceId: 'solo' })])) },
-    { name: 'runs/trip/0.json', content: lines(request(teamSpans)) },
+    { name: 'runs/trip/0.json', content: lines(request(finishedTeam)) },
   ]);
   const pricing = { listPrice: () => undefined, userPrice: () => ({ input: 0, cacheRead: 0, output: 5 }) };
   const report = reportGroups(traces.map(runRow), pricing, { groupBy: 'folder' });
@@ -277,7 +278,7 @@ it.each([
   'Results, by run\nSecond try\ntrace_id;score\na;1',
   'Results of March\na,1',
 ])('skips the title of the scores %j', (text) => {
-  expect([...parseScoreTable(text)]).toEqual([['a', { score: '1' }]]);
+  expect([...parseScoreTable(text)]).toEqual([['a', { score: '1', score_column: 'score' }]]);
   const table = { name: 'results.csv', content: text };
   const { overall } = summarize([{ name: 'a.json', content: teamRun('a', 1) }, table], {});
   expect(overall?.score?.mean).toBe(text.includes('score') ? 1 : undefined);

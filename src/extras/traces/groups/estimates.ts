@@ -38,11 +38,15 @@ const toMean = ({ mean, half }: Estimate, n: number): Mean =>
     ? { mean, low: mean - half, high: mean + half, n }
     : { mean, low: null, high: null, n };
 
+/** A run that ended in an error has no time, tokens or cost to compare, because breaking off would look cheap. */
+export const countedValue = (run: Run, measure: Measure): number | null =>
+  measure !== 'score' && run.row.failed ? null : run[measure];
+
 /** A run without a task counts as a task of its own, and is its own key. */
 function meansByTask(runs: readonly Run[], measure: Measure): Map<string | Run, number> {
   const values = new Map<string | Run, number[]>();
   for (const run of runs) {
-    const value = run[measure];
+    const value = countedValue(run, measure);
     if (value !== null) getOrCreate(values, run.task ?? run, () => []).push(value);
   }
   return new Map(Array.from(values, ([task, list]) => [task, meanOf(list)]));
@@ -51,7 +55,9 @@ function meansByTask(runs: readonly Run[], measure: Measure): Map<string | Run, 
 /** One value per task. With only a few tasks the runs are the units, and the result holds for those tasks only. */
 function sample(runs: readonly Run[], measure: Measure): number[] {
   const byTask = meansByTask(runs, measure);
-  return byTask.size >= MIN_SAMPLE ? [...byTask.values()] : runs.flatMap((run) => run[measure] ?? []);
+  return byTask.size >= MIN_SAMPLE
+    ? [...byTask.values()]
+    : runs.flatMap((run) => countedValue(run, measure) ?? []);
 }
 
 export function estimateMean(runs: readonly Run[], measure: Measure): Mean | null {

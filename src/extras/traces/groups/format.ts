@@ -19,8 +19,8 @@ export function formatMean(value: Mean | null, format: (value: number) => string
 export const formatGroupScore = ({ score }: GroupSummary, isShare: boolean): string =>
   formatMean(score, (value) => formatScore(value, isShare));
 
-export const describeScoreSource = ({ scoreKey, scoreDirection }: GroupReport['grouping']): string =>
-  `Scores are from ${scoreKey}${scoreDirection === 'lower' ? ', where lower is better' : ''}.`;
+export const describeScoreSource = ({ scoreName, scoreDirection }: GroupReport['grouping']): string =>
+  `Scores are from ${scoreName}${scoreDirection === 'lower' ? ', where lower is better' : ''}.`;
 
 export function describeOutlier({ measure, value, factor }: GroupSummary['outliers'][number]): string {
   const { label, format } = RESOURCE_FORMATS[measure];

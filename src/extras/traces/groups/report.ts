@@ -6,7 +6,7 @@ import { quantile } from 'd3';
 import type { Pricing } from '../analysis/cost.ts';
 import { asLabel, compareNames, getOrCreate } from '../values.ts';
 import { type Comparison, compareGroups, type RunGroup } from './comparison.ts';
-import { estimateMean, type Mean, MIN_SAMPLE } from './estimates.ts';
+import { countedValue, estimateMean, type Mean, MIN_SAMPLE } from './estimates.ts';
 import { mergeGraphs } from './graph.ts';
 import {
   attributeOf,
@@ -56,7 +56,7 @@ export interface GroupOptions extends RunOptions {
 const resolveBaseline = ({ groupBy, baseline }: GroupOptions): string | undefined =>
   groupBy === 'agents' && /^\d+$/.test(baseline ?? '') ? nameSize(Number(baseline)) : baseline;
 
-/** Over the runs that record the value. */
+/** Over the runs that record the value and did not end in an error. */
 export interface Spread extends Mean {
   median: number;
   p95: number;
@@ -85,6 +85,8 @@ export interface GroupReport {
     keys: string[];
     scoreKeys: string[];
     scoreKey: string | null;
+    /** The key, or the name of its column in a table of scores. */
+    scoreName: string | null;
     scoreDirection: ScoreDirection;
     taskKey: string | null;
     /** All scores lie between 0 and 1 and higher is better, so their mean is a success rate. */
@@ -101,7 +103,7 @@ const groupName = (run: Run, key: string): string | null | undefined =>
   BUILT_IN_KEYS.has(key) ? BUILT_IN_KEYS.get(key)?.(run) : attributeOf(run.attributes, key);
 
 const percentile = (runs: readonly Run[], measure: Resource, share: number): number =>
-  quantile(runs, share, (run) => run[measure]) ?? 0;
+  quantile(runs, share, (run) => countedValue(run, measure)) ?? 0;
 
 function spread(runs: readonly Run[], measure: Resource): Spread | null {
   const mean = estimateMean(runs, measure);
@@ -185,6 +187,9 @@ function describeGaps(all: readonly Run[], runs: readonly Run[], groupBy?: strin
   const notes: string[] = [];
   if (runs.length > 0 && runs.length < all.length)
     notes.push(`Traces without calls, which are left out: ${all.length - runs.length}.`);
+  const crashes = runs.filter(({ row }) => row.failed).length;
+  if (crashes > 0)
+    notes.push(`Runs that ended in an error, which are left out of times, tokens and costs: ${crashes}.`);
   const measures = { score: 'a score', seconds: 'times', tokens: 'token counts', dollars: 'a known cost' };
   for (const measure of ['score', ...RESOURCES] as const) {
     const missing = runs.filter((run) => run[measure] === null).length;
@@ -216,7 +221,7 @@ export function reportGroups(
     groups: groups.map(summarizeGroup),
     comparisons: groups
       .slice(1)
-      .map((group) => compareGroups(group, groups[0], scoreIsShare, scoreDirection)),
+      .map((group) => compareGroups(group, groups[0], scoreIsShare, scoreDirection, groups.length - 1)),
     notes: [...notes, ...describeGaps(all, runs, groupBy)],
   };
 }

@@ -15,6 +15,7 @@ import {
   parseScore,
   runKey,
   TABLE_SCORE,
+  TABLE_SCORE_NAME,
   withoutExtension,
 } from './scores.ts';
 
@@ -80,8 +81,9 @@ export function runRow(trace: Trace): RunRow {
 export const hasCalls = ({ llmCalls, toolCalls, inputTokens }: Omit<TraceRow, 'bill'>): boolean =>
   Boolean(llmCalls || toolCalls || inputTokens);
 
-/** The prefixes `metadata.` and `score.` may be left out of the key. */
+/** The prefixes `metadata.` and `score.` may be left out of the key. A table's score also answers to its column's name. */
 export function attributeOf(attributes: Record<string, string>, key: string): string | undefined {
+  if (key === attributes[TABLE_SCORE_NAME]) return attributes[TABLE_SCORE];
   const found = [canonicalKey(key), `metadata.${key}`, `score.${key}`].find((name) =>
     Object.hasOwn(attributes, name),
   );
@@ -123,6 +125,8 @@ export interface RunSet {
   /** The attributes that hold a score. The first is in use, unless another was chosen. */
   scoreKeys: string[];
   scoreKey: string | null;
+  /** What the user calls that score: the key, or the columns of their tables. */
+  scoreName: string | null;
   scoreDirection: ScoreDirection;
   /** The attribute that gave the tasks, or "file name". */
   taskKey: string | null;
@@ -133,14 +137,17 @@ export interface RunSet {
 function chooseScoring(
   attributesOfRuns: readonly Record<string, string>[],
   options: RunOptions,
-): Pick<RunSet, 'scoreKeys' | 'scoreKey' | 'scoreDirection'> {
+): Pick<RunSet, 'scoreKeys' | 'scoreKey' | 'scoreName' | 'scoreDirection'> {
   const rank = (key: string): number => SCORE_DIRECTIONS.indexOf(guessDirection(key));
   const isScore = (key: string, value: string): boolean => SCORE_KEY.test(key) && parseScore(value) !== null;
   const scoreKeys = findKeys(attributesOfRuns, isScore).toSorted((a, b) => rank(a) - rank(b));
   const usualKey =
     options.addedScores?.length && scoreKeys.includes(TABLE_SCORE) ? TABLE_SCORE : scoreKeys.at(0);
   const scoreKey = options.scoreKey ?? usualKey ?? null;
-  return { scoreKeys, scoreKey, scoreDirection: options.scoreDirection ?? guessDirection(scoreKey ?? '') };
+  const columns = new Set(attributesOfRuns.flatMap((attributes) => attributes[TABLE_SCORE_NAME] ?? []));
+  const scoreName = scoreKey === TABLE_SCORE && columns.size > 0 ? [...columns].join(' and ') : scoreKey;
+  const scoreDirection = options.scoreDirection ?? guessDirection(scoreName ?? '');
+  return { scoreKeys, scoreKey, scoreName, scoreDirection };
 }
 
 function scoreRun(
@@ -201,7 +208,7 @@ export function describeRuns(rows: readonly RunRow[], pricing: Pricing, options:
   makeLabelsUnique(runs);
   const notes = describeUnmatched(addedScores);
   if (scoring.scoreDirection === 'lower' && options.scoreDirection === undefined)
-    notes.push(`Judging by its name, less is better for ${scoring.scoreKey}, so it is no success rate.`);
+    notes.push(`Judging by its name, less is better for ${scoring.scoreName}, so it is no success rate.`);
   return {
     runs,
     ...scoring,

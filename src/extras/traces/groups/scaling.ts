@@ -64,23 +64,28 @@ export function createScalingTable(
   const plainScore = isLoss ? 'Loss (lower is better)' : 'Score';
   const scoreColumn = grouping.scoreIsShare ? 'Score (% success)' : plainScore;
   const grouped = runs.filter(({ row }) => sizes.has(row.id));
+  const hasCrashes = grouped.some(({ row }) => row.failed);
+  // A run that broke off would look fast and cheap.
+  const ofFinished = (read: (run: Run) => number | null): (number | null)[] =>
+    grouped.map((run) => (run.row.failed ? null : read(run)));
   const timeParts = TIME_PARTS.map((name, part) => [
     name,
-    grouped.map(({ row }) => durations.get(row.id)?.[part] ?? null),
+    ofFinished(({ row }) => durations.get(row.id)?.[part] ?? null),
   ]);
   const columns: Columns = {
     Agents: grouped.map(({ row }) => sizes.get(row.id) ?? null),
     [scoreColumn]: grouped.map(({ score }) =>
       score !== null && grouping.scoreIsShare ? 100 * score : score,
     ),
-    'Time (s)': grouped.map(({ seconds }) => seconds),
-    Tokens: grouped.map(({ tokens }) => tokens),
-    'Cost (US$)': grouped.map(({ dollars }) => roundDollars(dollars)),
+    'Ended in an error (%)': grouped.map(({ row }) => (hasCrashes ? 100 * Number(row.failed) : null)),
+    'Time (s)': ofFinished(({ seconds }) => seconds),
+    Tokens: ofFinished(({ tokens }) => tokens),
+    'Cost (US$)': ofFinished(({ dollars }) => roundDollars(dollars)),
     ...Object.fromEntries(timeParts),
-    'Input tokens': grouped.map(({ row }) => row.inputTokens),
-    'Output tokens': grouped.map(({ row }) => row.outputTokens),
-    'Input cost (US$)': grouped.map((run) => roundDollars(inputDollars(run))),
-    'Output cost (US$)': grouped.map(({ outputDollars }) => roundDollars(outputDollars)),
+    'Input tokens': ofFinished(({ row }) => row.inputTokens),
+    'Output tokens': ofFinished(({ row }) => row.outputTokens),
+    'Input cost (US$)': ofFinished((run) => roundDollars(inputDollars(run))),
+    'Output cost (US$)': ofFinished(({ outputDollars }) => roundDollars(outputDollars)),
   };
   const known = Object.keys(columns).filter((name) => columns[name].some((value) => value !== null));
   const table = {

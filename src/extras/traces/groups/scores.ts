@@ -1,4 +1,6 @@
 /** Reads the scores of runs from a table that the user supplies. `matchScores.ts` finds the run of each row. */
+import { isSettingName } from '../../../input/attempts/columnKinds.ts';
+import { isSeedName, kindFromName } from '../../../input/measurements/names.ts';
 import { cleanCell, columnKey } from '../../../input/delimited.ts';
 import type { CellTable } from '../../../input/tables/cells.ts';
 import { parseQuantity } from '../../../input/tables/quantity.ts';
@@ -9,6 +11,9 @@ import { asLabel } from '../values.ts';
 
 /** The attribute under which the score of a table is kept. */
 export const TABLE_SCORE = 'score';
+
+/** The attribute that keeps the name of the score's column. */
+export const TABLE_SCORE_NAME = 'score_column';
 
 /** The cells of a row, which become attributes of its run. Empty ones are left out. */
 type Cells = Record<string, string>;
@@ -33,7 +38,7 @@ export interface MatchedScores {
 const ID_COLUMNS = ['traceid', 'trace', 'id', 'runid', 'run', 'file'];
 /** Those of them that no other kind of table has. */
 const TRACE_COLUMNS = ['traceid', 'trace', 'file'];
-const SCORE_COLUMNS = ['score', 'reward', 'success', 'passed', 'resolved', 'correct', 'outcome'];
+const SCORE_COLUMNS = ['score', 'reward', 'success', 'passed', 'resolved', 'correct', 'iscorrect', 'outcome'];
 
 /** A number, or 1 and 0 for the usual words for success and failure. Null for anything else. */
 export function parseScore(text: string | undefined): number | null {
@@ -46,9 +51,39 @@ export function parseScore(text: string | undefined): number | null {
   return Number.isFinite(number) && (unit === '' || unit === '%') ? number : null;
 }
 
-function findColumn(header: readonly string[], names: readonly string[], otherwise: number): number {
+function findColumn(header: readonly string[], names: readonly string[]): number | undefined {
   const keys = header.map(columnKey);
-  return names.map((name) => keys.indexOf(name)).find((index) => index >= 0) ?? otherwise;
+  return names.map((name) => keys.indexOf(name)).find((index) => index >= 0);
+}
+
+/** A table is refused until the user says which of these `columns` holds the scores. */
+export class UnclearScoreColumn extends RangeError {
+  readonly columns: readonly string[];
+
+  constructor(columns: readonly string[]) {
+    super(`no column is named "score"; expected the scores in one of ${listSome(columns.map(quote), 8)}`);
+    this.columns = columns;
+  }
+}
+
+/** Not the number of a repeat, a setting, or a measurement such as a time. */
+const mayNameScore = (name: string): boolean =>
+  !isSeedName(name) && !isSettingName(name) && (kindFromName(name) ?? 'score') === 'score';
+
+/** A column with a usual name, or the one that the user `named`, or else the only one that can hold scores. */
+function findScoreColumn({ names, rows, hasHeader }: CellTable, idColumn: number, named = ''): number {
+  if (!hasHeader) return 1;
+  const known = findColumn(names, named ? [...SCORE_COLUMNS, columnKey(named)] : SCORE_COLUMNS);
+  if (known !== undefined) return known;
+  const others = [...names.keys()].filter((column) => column !== idColumn);
+  const numeric = others.filter((column) => rows.some(({ cells }) => parseScore(cells[column]) !== null));
+  // Its first cell then gets the error.
+  if (numeric.length === 0) return others.at(0) ?? 1;
+  const likely = numeric.filter((column) =>
+    others.length === 1 ? !isSeedName(names[column]) : mayNameScore(names[column]),
+  );
+  if (likely.length === 1) return likely[0];
+  throw new UnclearScoreColumn(numeric.map((column) => names[column]));
 }
 
 export const withoutExtension = (path: string): string =>
@@ -86,13 +121,17 @@ export function isAboutTraces(fileName: string, text: string): boolean {
   return !hasHeader || names.some((name) => TRACE_COLUMNS.includes(columnKey(name)));
 }
 
-/** Reads a CSV of trace id and score. The header is optional; with one, further columns become attributes. */
-export function parseScoreTable(text: string): ScoreTable {
-  const { names, rows, hasHeader } = readTable(text);
+/**
+ * Reads a CSV of trace id and score. The header is optional; with one, further columns become attributes. Throws an
+ * UnclearScoreColumn if several columns may hold the scores, and `scoreName` is none of them.
+ */
+export function parseScoreTable(text: string, scoreName?: string): ScoreTable {
+  const written = readTable(text);
+  const { names, rows, hasHeader } = written;
   const header = hasHeader ? names : [];
-  const idColumn = findColumn(header, ID_COLUMNS, 0);
-  // Without a known name, the score is whichever of the first two columns is not the id.
-  const scoreColumn = findColumn(header, SCORE_COLUMNS, idColumn === 1 ? 0 : 1);
+  const idColumn = findColumn(header, ID_COLUMNS) ?? 0;
+  const scoreColumn = findScoreColumn(written, idColumn, scoreName);
+  const source = { [TABLE_SCORE_NAME]: asLabel(header.at(scoreColumn) ?? '') || TABLE_SCORE };
   const table = new Map<string, Cells>();
   for (const { line, cells } of rows) {
     const id = normalizeName(cleanCell(cells[idColumn] ?? ''));
@@ -105,7 +144,10 @@ export function parseScoreTable(text: string): ScoreTable {
         ? []
         : [[asLabel(name), asLabel(cells[column])]],
     );
-    table.set(id, { ...Object.fromEntries(others), ...(score !== '' && { [TABLE_SCORE]: score }) });
+    table.set(id, {
+      ...Object.fromEntries(others),
+      ...(score !== '' && { [TABLE_SCORE]: score, ...source }),
+    });
   }
   return table;
 }

@@ -28,27 +28,30 @@ export function AddedScores({ source }: { source: TraceSource }): ReactNode {
   );
 }
 
-/** Why a file of scores was not added, with a button for each folder that it may be meant for. */
+/** Why a file of scores was not added, with a button for each folder or column that may be meant. */
 export function ScoreRefusal(): ReactNode {
   const refusal = useStore(scoreRefusalStore);
   if (!refusal) return null;
-  const { message, files, folders } = refusal;
+  const { message, files, chosen, folders, columns } = refusal;
+  const answers = [
+    ...folders.map((folder) => ({ label: folder.split('/').at(-2), choices: { ...chosen, folder } })),
+    ...columns.map((column) => ({ label: column, choices: { ...chosen, column } })),
+  ];
+  const question =
+    folders.length > 0 ? 'Which folder are these scores for?' : 'Which column holds the scores?';
   return (
     <div className="traces-status traces-error traces-score-refusal">
       <span role="alert">
-        <strong>
-          {folders.length > 0 ? 'Which folder are these scores for?' : 'Could not add the scores.'}
-        </strong>{' '}
-        {message}.
+        <strong>{answers.length > 0 ? question : 'Could not add the scores.'}</strong> {message}.
       </span>
       <div className="traces-actions">
-        {folders.map((folder) => (
-          <button key={folder} type="button" className="button" onClick={() => void addScores(files, folder)}>
-            {folder.split('/').at(-2)}
+        {answers.map(({ label, choices }, index) => (
+          <button key={index} type="button" className="button" onClick={() => void addScores(files, choices)}>
+            {label}
           </button>
         ))}
         <button type="button" className="button" onClick={dismissRefusal}>
-          {folders.length > 0 ? 'Cancel' : 'Dismiss'}
+          {answers.length > 0 ? 'Cancel' : 'Dismiss'}
         </button>
       </div>
     </div>

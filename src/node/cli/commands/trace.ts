@@ -80,7 +80,7 @@ export function addTrace(program: Command): void {
       'a CSV of trace id (or file name) and score; may be repeated, and the last score of a run counts',
       (path, paths: string[] | undefined = []) => [...paths, path],
     )
-    .option('--score-key <key>', 'the attribute with the score, if the traces record several')
+    .option('--score-key <key>', 'the attribute or column with the score, if there are several')
     .addOption(
       new Option(
         '--score-direction <which>',
@@ -175,7 +175,7 @@ async function summarize(
   options: TraceOptions,
 ): Promise<{ traces: TraceSet; summary: TraceSummary }> {
   const { json, price, agentKey, groupBy, baseline, scoreKey, scoreDirection, taskKey } = options;
-  const { traces, addedScores } = await readScoredTraces(files, options.scores ?? [], { agentKey });
+  const { traces, addedScores } = await readScoredTraces(files, options.scores ?? [], { agentKey, scoreKey });
   if (agentKey !== undefined) checkAgentKey(traces, agentKey);
   // The price table would slow the start of every other command.
   const { summarizeTraces } = await import('../../../extras/traces/analysis/summary.ts');

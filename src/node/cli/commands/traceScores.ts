@@ -3,18 +3,33 @@ import { readFile } from 'node:fs/promises';
 import { dirname, resolve } from 'node:path';
 import { AmbiguousScores, matchScores, runsIn } from '../../../extras/traces/groups/matchScores.ts';
 import { type RunRow, runRow } from '../../../extras/traces/groups/runs.ts';
-import { type MatchedScores, parseScoreTable, type ScoreFile } from '../../../extras/traces/groups/scores.ts';
+import {
+  type MatchedScores,
+  parseScoreTable,
+  type ScoreFile,
+  type ScoreTable,
+  UnclearScoreColumn,
+} from '../../../extras/traces/groups/scores.ts';
 import type { TraceSet } from '../../../extras/traces/model.ts';
 import { parseTraces, type ReadOptions } from '../../../extras/traces/read.ts';
 import { decodeText } from '../../../input/decode.ts';
 import { withContext } from '../../../input/report.ts';
 import { readFiles } from '../../package/traces.ts';
 
-async function readScores(path: string): Promise<ScoreFile> {
+function parseScores(bytes: Uint8Array, scoreKey?: string): ScoreTable {
+  try {
+    return parseScoreTable(decodeText(bytes), scoreKey);
+  } catch (error) {
+    if (!(error instanceof UnclearScoreColumn)) throw error;
+    throw new RangeError(`${error.message}. Say which with --score-key`, { cause: error });
+  }
+}
+
+async function readScores(path: string, scoreKey?: string): Promise<ScoreFile> {
   const bytes = await readFile(path).catch((error: NodeJS.ErrnoException) => {
     throw new RangeError(`--scores ${path}: ${error.code === 'ENOENT' ? 'no such file' : error.message}`);
   });
-  return { name: path, table: withContext(`--scores ${path}`, () => parseScoreTable(decodeText(bytes))) };
+  return { name: path, table: withContext(`--scores ${path}`, () => parseScores(bytes, scoreKey)) };
 }
 
 /** A file whose rows fit the runs of several folders is for the one that it lies in. */
@@ -32,9 +47,9 @@ function matchFile(file: ScoreFile, rows: readonly RunRow[]): MatchedScores {
 export async function readScoredTraces(
   paths: readonly string[],
   scorePaths: readonly string[],
-  options: ReadOptions,
+  { scoreKey, ...options }: ReadOptions & { scoreKey?: string },
 ): Promise<{ traces: TraceSet; addedScores: MatchedScores[] }> {
-  const scoreFiles = await Promise.all(scorePaths.map(readScores));
+  const scoreFiles = await Promise.all(scorePaths.map((path) => readScores(path, scoreKey)));
   // A file of scores that also lies among the traces counts only once, in its place on the command line.
   const given = new Set(scorePaths.map((path) => resolve(path)));
   const files = (await readFiles(paths)).filter(({ name }) => !given.has(resolve(name)));

@@ -46,7 +46,7 @@ it('keeps scores with their runs when a folder is added, and then asks which fol
     message: expect.stringContaining('"task-0.json"'),
     folders: ['w2/', 'w4/'],
   });
-  await addScores(refusal()?.files ?? [], 'w4/');
+  await addScores(refusal()?.files ?? [], { folder: 'w4/' });
   expect(success()).toEqual({ w2: 0.4, w4: 0.8 });
   expect(refusal()).toBeNull();
 });
@@ -106,4 +106,15 @@ it('says why scores are not added, and passes other tables on', async () => {
   expect(pendingFileStore.getState()).toBeNull();
   await give('source,target\n1,2\n');
   expect(pendingFileStore.getState()?.name).toBe('table0.csv');
+});
+
+it('asks which column holds the scores, and then which folder is meant', async () => {
+  await open(...runsOf('w2'), ...runsOf('w4'));
+  const rows = [0, 1, 2, 3, 4].map((task) => `task-${task}.json,1,${Number(task < 2)}`);
+  await give(['id,fluent,useful', ...rows].join('\n'));
+  expect(refusal()).toMatchObject({ columns: ['fluent', 'useful'], folders: [] });
+  await addScores(refusal()?.files ?? [], { column: 'useful' });
+  expect(refusal()).toMatchObject({ chosen: { column: 'useful' }, folders: ['w2/', 'w4/'] });
+  await addScores(refusal()?.files ?? [], { column: 'useful', folder: 'w2/' });
+  expect(success()).toEqual({ w2: 0.4, w4: null });
 });

@@ -18,15 +18,24 @@ import {
   parseScoreTable,
   runKey,
   type ScoreFile,
+  UnclearScoreColumn,
 } from '../../groups/scores.ts';
 import { chooseGrouping, groupingStore } from './grouping.ts';
 import { isExample, library, type TraceSource } from './library.ts';
 
-/** Why the latest files were not added. `folders` are offered if choosing one would settle it. */
+/** What the user has answered about the files that are being added. */
+export interface ScoreChoices {
+  folder?: string;
+  column?: string;
+}
+
+/** Why the latest files were not added. `folders` or `columns` are offered if choosing one would settle it. */
 interface Refusal {
   message: string;
   files: readonly File[];
+  chosen: ScoreChoices;
   folders: readonly string[];
+  columns: readonly string[];
 }
 
 export const scoreRefusalStore = createStore<Refusal | null>(() => null);
@@ -47,10 +56,13 @@ const scoresOf = ({ connection }: TraceSource): readonly MatchedScores[] =>
 
 const readText = (file: File): Promise<string> => readFileText(file, MAX_SCORE_BYTES);
 
-async function readScores(file: File): Promise<ScoreFile> {
+async function readScores(file: File, column?: string): Promise<ScoreFile> {
   const text = await readText(file);
-  return { name: file.name, table: withContext(file.name, () => parseScoreTable(text)) };
+  return { name: file.name, table: withContext(file.name, () => parseScoreTable(text, column)) };
 }
+
+const listUnclearColumns = (error: unknown): readonly string[] =>
+  error instanceof RangeError && error.cause instanceof UnclearScoreColumn ? error.cause.columns : [];
 
 function matchToFolder(file: ScoreFile, { rows }: TraceSource, folder: string): MatchedScores {
   const scores = matchScores(file, runsIn(rows, folder));
@@ -59,10 +71,11 @@ function matchToFolder(file: ScoreFile, { rows }: TraceSource, folder: string): 
   return scores;
 }
 
-/** Adds all of the files to the runs in `folder`, or else none and says why. A run gets the score that was added last. */
-export async function addScores(files: readonly File[], folder = ''): Promise<void> {
+/** Adds all of the files to the runs in the chosen folder, or else none and says why. A run gets the score that was added last. */
+export async function addScores(files: readonly File[], chosen: ScoreChoices = {}): Promise<void> {
+  const { folder = '', column } = chosen;
   try {
-    const tables = await Promise.all(files.map(readScores));
+    const tables = await Promise.all(files.map((file) => readScores(file, column)));
     const source = findScoredSource(library.getState().sources);
     if (!source) throw new RangeError(`${files[0].name}: no traces of yours are open; open them first`);
     const added = tables.map((table) => matchToFolder(table, source, folder));
@@ -73,7 +86,8 @@ export async function addScores(files: readonly File[], folder = ''): Promise<vo
   } catch (error) {
     // Several files may each be meant for another folder.
     const folders = error instanceof AmbiguousScores && files.length === 1 ? error.folders : [];
-    scoreRefusalStore.setState({ message: errorText(error), files, folders }, true);
+    const columns = listUnclearColumns(error);
+    scoreRefusalStore.setState({ message: errorText(error), files, chosen, folders, columns }, true);
   }
 }
 
@@ -106,8 +120,12 @@ async function hasTable(files: readonly File[], test: (file: File) => Promise<bo
 /** Whether the files are tables of scores with a row for an open run. */
 export async function scoresOpenRuns(files: readonly File[]): Promise<boolean> {
   const source = findScoredSource(library.getState().sources);
+  // Which runs a table names does not depend on its column of scores, about which the user is asked later.
+  const readAnyScores = (file: File): Promise<ScoreFile> =>
+    readScores(file).catch((error: unknown) => readScores(file, listUnclearColumns(error).at(0)));
   return (
-    source !== undefined && hasTable(files, async (file) => namesAnyRun(await readScores(file), source.rows))
+    source !== undefined &&
+    hasTable(files, async (file) => namesAnyRun(await readAnyScores(file), source.rows))
   );
 }
 
