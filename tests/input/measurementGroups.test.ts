@@ -2,20 +2,8 @@
 import { describe, expect, it } from 'vitest';
 import { Chance } from '../../src/engine/math/chance.ts';
 import { kindFromName } from '../../src/input/measurements/names.ts';
-import { OpenQuestion, readingOf } from '../../src/input/measurements/question.ts';
-import { read } from './measurementHelpers.ts';
-
-const toCsv = (header: string, rows: readonly (readonly unknown[])[]): string => [header, ...rows].join('\n');
-
-function questionOf(text: string): OpenQuestion {
-  try {
-    read(text);
-  } catch (error) {
-    if (error instanceof OpenQuestion) return error;
-    throw error;
-  }
-  throw new Error('The table was read without a question.');
-}
+import { readingOf } from '../../src/input/measurements/question.ts';
+import { questionOf, read, toCsv } from './measurementHelpers.ts';
 
 describe('two systems, three times apart', () => {
   const rowsWith = (labels: string) =>
@@ -47,6 +35,21 @@ describe('two systems, three times apart', () => {
     const { answers, message } = questionOf(text);
     expect(message).toMatch(/separate clusters.*\n.*--group run\n.*--group none$/);
     expect(answers.map((answer) => read(text, readingOf(answer)).curves.length)).toEqual([2, 1]);
+  });
+});
+
+describe('two unlabelled systems with one run each, which part as they grow', () => {
+  const rows = [1, 2, 4, 8, 16].flatMap((n) =>
+    [0.3, 0.02].map((alpha, i) => [n, ((100 * n) / (1 + alpha * (n - 1))).toFixed(1), i + 1]),
+  );
+
+  it('are asked about', () => {
+    const unlabelled = rows.map((row) => row.slice(0, 2));
+    expect(questionOf(toCsv('threads,tps', unlabelled)).message).toMatch(/separate clusters/);
+  });
+
+  it('are pooled if the table numbers them as repeats', () => {
+    expect(read(toCsv('threads,tps,seed', rows)).curves).toHaveLength(1);
   });
 });
 
@@ -98,14 +101,25 @@ describe('a time limit', () => {
     expect(read(text).curves).toEqual(['slow: 4,296.4 4,291.6 8,149.8 8,153.4', 'fast: 1,90.1 2,45.3']);
   });
 
-  it.each([
-    ['the column is named', capped, { y: 'time_s' }],
-    ['one size reached it', times('600 600 584.3 590.2 296.4 291.6 149.8 153.4'), {}],
-    ['the times are coarse', times('90 90 87 90 46 45 23 24'), {}],
-  ])('is only doubted if %s', (_, text, given) => {
-    const { curves, warnings } = read(text, given);
+  it('is only doubted if the column is named', () => {
+    const { curves, doubts } = read(capped, { y: 'time_s' });
     expect(curves[0].split(' ')).toHaveLength(9);
-    expect(warnings).toEqual([expect.stringContaining('read as finished')]);
+    expect(doubts).toEqual(['y: Finished time_s']);
+  });
+
+  it.each([
+    [
+      'one size reached it',
+      '600 600 584.3 590.2 296.4 291.6 149.8 153.4',
+      ': 2,584.3 2,590.2 4,296.4 4,291.6 8,149.8 8,153.4',
+    ],
+    ['the times are coarse', '90 90 87 90 46 45 23 24', ': 4,46 4,45 8,23 8,24'],
+    ['another time is as round', '120 120 120 120 70 71 36 35', ': 4,70 4,71 8,36 8,35'],
+    ['the runs were stopped a little late', '600.02 600.11 600.04 571.2 301.2 296.4', ': 4,301.2 4,296.4'],
+  ])('is asked about if %s', (_, list, finished) => {
+    const [yes, no] = questionOf(times(list)).answers.map((answer) => read(times(list), readingOf(answer)));
+    expect(yes).toMatchObject({ kind: 'time', curves: [finished] });
+    expect(no.curves[0].split(' ')).toHaveLength(1 + list.split(' ').length);
   });
 
   it('is not seen in a peak, or in times that are all round', () => {
@@ -155,26 +169,30 @@ it('leaves out the lucky repeats of a size, also if a column marks the runs that
   ];
   const rows = times.flatMap((own, i) => own.map((time) => [2 ** i, time, time === 600]));
   const { curves } = read(toCsv('workers,time_s,timed_out', rows));
-  expect(curves[0]).toBe('false: 8,301.2 8,296.4 16,151.7 16,148.9 32,75.3 32,74.1');
+  expect(curves[0]).toBe(': 8,301.2 8,296.4 16,151.7 16,148.9 32,75.3 32,74.1');
 });
 
 describe('a cell that says how its run ended', () => {
   const tableWith = (cell: string) =>
     `system,workers,time_s\na,1,${cell}\na,1,58.3\na,2,41.2\na,2,39.6\na,4,21.7\nb,1,9.1\nb,2,5.2\nb,4,3.3`;
 
-  it.each(['timeout', 'Timed out', 'TIMED_OUT', 'DNF', 'OOM', '>60', '> 60 s'])(
+  it.each(['timeout', 'Timed out', 'TIMED_OUT', 'DNF', 'OOM', '>60', '> 60 s', 'crash', 'FAILED', '-1'])(
     'takes the lucky repeats of its system and size with it, if it reads %s',
     (cell) => {
       for (const given of [{}, { y: 'time_s' }]) {
         const { curves, warnings } = read(tableWith(cell), given);
         expect(curves).toEqual(['a: 2,41.2 2,39.6 4,21.7', 'b: 1,9.1 2,5.2 4,3.3']);
-        expect(warnings.at(-1)).toContain('At workers = 1, some runs were cut off.');
+        expect(warnings.at(-1)).toContain('At workers = 1, some runs failed or were cut off.');
       }
     },
   );
 
-  it.each(['', 'crash'])('keeps them if it reads "%s"', (cell) => {
-    expect(read(tableWith(cell)).curves[0]).toBe('a: 1,58.3 2,41.2 2,39.6 4,21.7');
+  it.each(['', 'NaN'])('is asked about if it reads "%s"', (cell) => {
+    const { answers } = questionOf(tableWith(cell));
+    expect(answers.map((answer) => read(tableWith(cell), readingOf(answer)).curves[0])).toEqual([
+      'a: 2,41.2 2,39.6 4,21.7',
+      'a: 1,58.3 2,41.2 2,39.6 4,21.7',
+    ]);
   });
 });
 

@@ -12,7 +12,7 @@ export interface Column extends ColumnDetail {
   values: (number | null)[];
   /** About cells that were left out. They matter only if the column is used. */
   warnings: string[];
-  /** The rows whose cell says that the run was cut off, as "timeout" or ">600" does. */
+  /** The rows whose cell says that the run did not finish, as "timeout", "crash" or ">600" does. */
   cutOff?: number[];
   /** Set if its numbers can be read with either decimal mark: the name of the column with the other reading. */
   twin?: { name: string; reason: string };
@@ -28,12 +28,14 @@ const DECISIVE_SPAN = 30;
 /** Up to this factor, the two ratios differ only by rounding. */
 const EQUAL_SPAN = 1.001;
 const CUT_OFF =
-  /time[d_ -]*out|time.?limit|not finish|out of memory|killed|^[>≥]|^(?:t\/?o|tle|dnf|oom|inf|∞)$/i;
+  /time[d_ -]*out|time.?limit|not finish|out.of.memory|killed|crash|abort|segfault|cancel|(?<!no.)(?:fail|error|exception)|^[>≥]|^(?:t\/?o|tle|dnf|oom|err|hung|inf|∞)$/i;
 
 const isBlank = (cell: string): boolean => isMissing(cell) || /^[-–—]+$/.test(cell);
 
+export const saysCutOff = (cell: string): boolean => CUT_OFF.test(cell);
+
 const findCutOff = (cells: readonly string[]): number[] =>
-  cells.flatMap((cell, row) => (CUT_OFF.test(cell) ? row : []));
+  cells.flatMap((cell, row) => (saysCutOff(cell) ? row : []));
 
 function maxOverMin(values: readonly (number | null)[]): number {
   const positive = values.filter((value): value is number => value !== null && value > 0);
@@ -70,6 +72,7 @@ function readNumbers(
   const hasSeveralUnits = quantities.some((one) => one?.unit && conversionFactor(one.unit, unit) !== 1);
   const hasMarkers = marksFailures(name, unit, quantities);
   const problems: string[] = [];
+  const cutOff = findCutOff(table.rows.map(({ cells }) => cells[column] ?? ''));
   const values = table.rows.map(({ line, cells }, row) => {
     const quantity = quantities[row];
     const cell = cells[column] ?? '';
@@ -79,7 +82,10 @@ function readNumbers(
     };
     if (!quantity) return isBlank(cell) ? null : leaveOut('is not a number');
     const number = parseNumber(quantity.digits, mark) * quantity.scale;
-    if (hasMarkers && number < 0) return leaveOut('marks a failed run');
+    if (hasMarkers && number < 0) {
+      cutOff.push(row);
+      return leaveOut('marks a failed run');
+    }
     // Among mixed units, a bare number has a known unit only if the header gives it. Zero is the same in all.
     if (!quantity.unit && hasSeveralUnits && unit !== declared && number !== 0)
       return leaveOut('has no unit');
@@ -91,7 +97,6 @@ function readNumbers(
     ...problems.slice(0, MAX_CELL_WARNINGS),
     ...(more > 0 ? [`${more} more cells of ${name} were left out.`] : []),
   ];
-  const cutOff = findCutOff(table.rows.map(({ cells }) => cells[column] ?? ''));
   return { name, values, warnings, cutOff, ...(unit && { unit }) };
 }
 
@@ -130,15 +135,7 @@ function readCategories(name: string, cells: readonly string[]): Column[] {
   if (categories.length === 0 || categories.length > Math.max(MAX_UNIQUE_CATEGORIES, cells.length / 2))
     return [];
   const indexOf = new Map(categories.map((category, i) => [category, i]));
-  return [
-    {
-      name,
-      categories,
-      values: cells.map((cell) => indexOf.get(cell) ?? null),
-      warnings: [],
-      cutOff: findCutOff(cells),
-    },
-  ];
+  return [{ name, categories, values: cells.map((cell) => indexOf.get(cell) ?? null), warnings: [] }];
 }
 
 /** A warning if most cells start like numbers, as in "<5", but some cannot be read. Dates and labels get none. */

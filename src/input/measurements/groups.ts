@@ -4,7 +4,8 @@
  */
 import { least } from 'd3';
 import { listSome, quote } from '../report.ts';
-import { kindOf } from './names.ts';
+import { isRepeatName } from '../attempts/columnKinds.ts';
+import { isSeedName, kindOf } from './names.ts';
 import { type Answer, OpenQuestion } from './question.ts';
 import { cross, type Effect, formsClusters, measureEffect, partition, type Partition } from './scatter.ts';
 import { hasFewValues, MIN_SIZES, type Standing, standingOf, SWEPT_SIZES } from './settings.ts';
@@ -17,6 +18,8 @@ const MAX_CHANCE = 0.01;
 /** Up to this share of the values may be 0 or less, and the others still be compared by their ratios. */
 const MAX_FAILED_SHARE = 0.2;
 const MAX_OFFERED_COLUMNS = 4;
+/** Two or three noisy runs often lie far apart, so it takes more to doubt a table that numbers them as repeats. */
+const MIN_CLUSTERED_ROWS = { numbered: 4, other: 2 };
 
 interface Candidate {
   name: string;
@@ -113,7 +116,7 @@ function askAboutClusters(y: string, group: string[], others: readonly Candidate
       ({ name }): Answer => ({ label: `One curve per ${name}`, option: 'group', values: [...group, name] }),
     );
   return new OpenQuestion(
-    `At most sizes, ${quote(y)} falls into two separate clusters, as if two systems were measured. If so, ${splits.length > 0 ? 'choose or add' : 'add'} a column that tells them apart.`,
+    `At many sizes, ${quote(y)} falls into two separate clusters, as if two systems were measured. If so, ${splits.length > 0 ? 'choose or add' : 'add'} a column that tells them apart.`,
     [...splits, { label: 'Pool them as repeats', option: 'group', values: group }],
   );
 }
@@ -164,7 +167,14 @@ export function chooseGroups(
       reason: `Rows that differ in ${listSome(pooled.map(quote), 3)} were pooled as repeats.`,
       alternatives: pooled.map((name) => [...group, name].join()),
     });
+  const areNumbered = differing.some(
+    ({ name, column }) =>
+      (isSeedName(name) || isRepeatName(name)) && cross(pools, column).count === table.rows.length,
+  );
+  const minRows = MIN_CLUSTERED_ROWS[areNumbered ? 'numbered' : 'other'];
   const isMixture =
-    isSpeed(table, y) && observed.areLogarithms && formsClusters(observed.values, observed.restrict(pools));
+    isSpeed(table, y) &&
+    observed.areLogarithms &&
+    formsClusters(observed.values, observed.restrict(pools), minRows);
   return isMixture ? { group, question: askAboutClusters(y, group, differing) } : { group };
 }

@@ -101,21 +101,24 @@ export function measureEffect(
   return least(effects, ({ chance }) => chance);
 }
 
-/** Two clusters are `factor` apart or more, and their gap is `widths` times as wide as both together. */
-const CLUSTER_GAP = { factor: 1.5, widths: 2 };
-const MIN_CLUSTERED_POOLS = 3;
+/** Two clusters are at least this factor apart. */
+const CLUSTER_FACTOR = 1.5;
+const MIN_CLUSTERED_POOLS = 2;
+/** Two systems may do alike at the small sizes, so this share of the pools suffices. */
+const MIN_CLUSTERED_SHARE = 0.5;
 
+/** Whether one gap between the logarithms is large, and wider than the clusters on both sides together. */
 function isClustered(logs: readonly number[]): boolean {
   const sorted = logs.toSorted((a, b) => a - b);
-  // Without the two ends, a single outlier makes no cluster.
-  const gap = max(pairs(sorted.slice(1, -1), (a, b) => b - a)) ?? 0;
+  // Among enough rows, a single outlier makes no cluster.
+  const gap = max(pairs(sorted.length > 3 ? sorted.slice(1, -1) : sorted, (a, b) => b - a)) ?? 0;
   const width = sorted[sorted.length - 1] - sorted[0] - gap;
-  return gap > Math.log(CLUSTER_GAP.factor) && gap > CLUSTER_GAP.widths * width;
+  return gap > Math.log(CLUSTER_FACTOR) && gap > width;
 }
 
-/** Whether the logarithms of most pools with four rows or more fall into two distant clusters. */
-export function formsClusters(logs: readonly number[], pools: Partition): boolean {
-  const large = groups(logs, (_, row) => pools.of[row]).filter(([, own]) => own.length >= 4);
-  const clustered = large.filter(([, own]) => isClustered(own)).length;
-  return clustered >= MIN_CLUSTERED_POOLS && 2 * clustered > large.length;
+/** Whether the logarithms of many pools with `minRows` or more fall into two distant clusters. */
+export function formsClusters(logs: readonly number[], pools: Partition, minRows: number): boolean {
+  const repeated = groups(logs, (_, row) => pools.of[row]).filter(([, own]) => own.length >= minRows);
+  const clustered = repeated.filter(([, own]) => isClustered(own)).length;
+  return clustered >= Math.max(MIN_CLUSTERED_POOLS, MIN_CLUSTERED_SHARE * repeated.length);
 }

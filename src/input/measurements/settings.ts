@@ -1,6 +1,7 @@
 /** Whether a column of a table of measurements may be a setting, judged by its name and layout but not by the values. */
 import { extent } from 'd3';
 import { isCircumstanceName, isRepeatName, isSettingName } from '../attempts/columnKinds.ts';
+import { listMarkedRows } from './failedRuns.ts';
 import {
   isDateName,
   isFailureName,
@@ -73,10 +74,11 @@ function mayCountRepeats(numbers: readonly number[]): boolean {
  */
 export type Standing = 'system' | 'planned' | 'possible';
 
-/** Undefined for a column that never separates curves, such as a seed or another measurement. */
+/** Undefined for a column that never separates curves, such as a seed, a run's status or another measurement. */
 export function standingOf(table: MeasurementTable, name: string, x: string): Standing | undefined {
   const { categories, kind, role } = detailOf(table, name);
   if (role) return role === 'setting' && !isSeedName(name) ? 'system' : undefined;
+  if (listMarkedRows(table, name).length > 0) return undefined;
   const isRepeat = categories ? isLabelName(name) : isSeedName(name) || isRepeatName(name);
   if (kind || isSpreadName(name) || (isRepeat && !isDateName(name))) return undefined;
 

@@ -80,6 +80,10 @@ export const findNamedWork = (table: MeasurementTable, y = ''): string | undefin
     ? undefined
     : numericColumns(table).find((name) => y === name + PER_SECOND || y === name + PER_UNIT_OF_TIME);
 
+/** Whether `y` is the name that `readAsTotalRate` gives to the total of one user's share, as in "tok/s × users". */
+export const namesTotalRate = ({ columns }: MeasurementTable, y = ''): boolean =>
+  !columns.includes(y) && columns.some((name) => y.startsWith(`${name} × `));
+
 /**
  * The column that counts the work, if more of it was done at larger sizes. Throws an OpenQuestion if a column of
  * unknown meaning would turn a rising time into a gain.

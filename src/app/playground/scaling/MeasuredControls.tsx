@@ -1,8 +1,8 @@
 import { type ReactNode, useEffect, useMemo, useRef } from 'react';
 import type { MeasuredData } from '../../../content/schema/document.ts';
 import { chooseReading } from '../../../input/measurements/choose.ts';
+import { askAboutCorrection, findCorrection } from '../../../input/measurements/corrections.ts';
 import { numericColumns, type Reading } from '../../../input/measurements/table.ts';
-import { findTimeLimit } from '../../../input/measurements/timeLimit.ts';
 import { Picker } from '../../common/controls/Picker.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
@@ -75,9 +75,12 @@ export function MeasuredControls({ data }: { data: MeasuredData }): ReactNode {
   function choose(given: Partial<Reading>): void {
     const { reading, question } = chooseReading(data, given);
     if (question) return askReading(data.name, question, (answer) => choose({ ...given, ...answer }));
-    change(reading);
-    const limit = findTimeLimit(data, reading);
-    if (limit) controller.store.setState({ report: { lines: [limit.doubt] } });
+    const correction = findCorrection(data, reading);
+    // Recorded runs that broke off are left out on purpose, and a correction that the menu lists was declined.
+    if (!correction || data.breakdowns || data.columns.includes(correction.name)) return change(reading);
+    askReading(data.name, askAboutCorrection(correction, reading.y), (answer) =>
+      change({ ...correction.table, ...reading, ...answer }),
+    );
   }
   // An answer would otherwise bring back the table that the question was about.
   useEffect(() => withdrawQuestion, [data]);
