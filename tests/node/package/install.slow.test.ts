@@ -144,7 +144,7 @@ it('stops a study whose thread exits, and keeps the finished rows', () => {
     run(COMMAND, ['--register', 'exits.js', 'study', 'exits.json', ...options.split(' ')]),
   ).toThrow(/exit 2\n[^]*a worker thread exited with code 1/);
   const [, ...rows] = readFileSync(file('tarball/exits.jsonl'), 'utf8').trim().split('\n');
-  expect(rows.map((row) => JSON.parse(row).values)).toEqual([{ agents: 8 }]);
+  expect(rows.map((row) => JSON.parse(row).agents)).toEqual([8]);
 });
 
 it('fails for an unknown evidence family', () => {
