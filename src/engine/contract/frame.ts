@@ -119,6 +119,8 @@ export interface MetricInfo {
    * Charts label it "since start".
    */
   sinceStartOnly?: boolean;
+  /** Marks a percentage in which overdue work counts as missed only until it is served. Charts keep it within 0 to 100. */
+  countsOverdue?: boolean;
   /** For a metric that keeps a window of its own: what charts call it, such as "last 100 tasks". */
   period?: string;
   /** The full id of the metric that holds its highest value so far, which charts then mark. */

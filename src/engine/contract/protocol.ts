@@ -1,3 +1,4 @@
+import type { LeftOut } from './frame.ts';
 import type { Quorum } from './flowPicture.ts';
 import type { Host } from './host.ts';
 import type { Module } from './module.ts';
@@ -34,3 +35,9 @@ export interface Protocol<P extends Params = Params, S = unknown> extends Module
 
 /** Returns its argument, inferring the types of the parameters and the state. */
 export const defineProtocol = <P extends Params, S>(protocol: Protocol<P, S>): Protocol<P, S> => protocol;
+
+/** What a time or cost per replicated command leaves out. */
+export const UNANSWERED_COMMANDS: LeftOut = {
+  metric: 'environment.unserved',
+  clause: 'of commands get no answer',
+};

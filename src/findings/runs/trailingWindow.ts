@@ -111,6 +111,7 @@ export function trailingWindow(
   // A percentile's rank from 0 to 1, or 0 for a mean or rate. The 0.99 quantile needs 100 samples.
   const rank = totals.histograms[0][column]?.rank ?? 0;
   const { runs = 1 } = options;
+  const { countsOverdue, leavesOut } = metrics[column];
   const required = Math.max(Math.ceil(MIN_SAMPLES / runs), Math.round(1 / (1 - rank)));
   // Without weights, an earlier row cannot be subtracted, so the window always starts at time 0.
   const canRestart = hasWeights;
@@ -131,7 +132,14 @@ export function trailingWindow(
     // Recovering the sums from the means leaves rounding noise, which would show as -0.000000001%.
     const mean = (sum(to) - sum(from)) / (weight(to) - weight(from));
     const noise = (RELATIVE_NOISE * Math.abs(sum(to))) / (weight(to) - weight(from));
-    return Math.abs(mean) < noise ? 0 : Number(mean.toPrecision(9));
+    const value = Math.abs(mean) < noise ? 0 : Number(mean.toPrecision(9));
+    return countsOverdue ? Math.min(100, Math.max(0, value)) : value;
+  }
+
+  /** A time or cost per piece of work has no value while none is served, however many were served before. */
+  function isNoneServed(row: number): boolean {
+    if (!leavesOut || !(options.seconds > 0)) return false;
+    return count(row) === count(bisectRight(times, times[row] - options.seconds) - 1);
   }
 
   function at(row: number): WindowReading {
@@ -143,7 +151,7 @@ export function trailingWindow(
     let from = usualStart;
     while (canWiden(from) && hasTooFew(from, row)) from--;
 
-    const value = valueBetween(from, row);
+    const value = isNoneServed(row) ? NaN : valueBetween(from, row);
     const span: Span = { seconds, widened: from < usualStart && !Number.isNaN(value) };
     if (from >= 0 && from === earliestStart) span.restarted = true;
     return { value, from, span };

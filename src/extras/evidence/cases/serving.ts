@@ -95,7 +95,7 @@ export function measureService(
   const meanInSystem = delta('occupancyIntegral') / seconds;
   return {
     throughput: completions / seconds,
-    sojourn: delta('sojournSeconds') / completions,
+    sojourn: delta('sojournSeconds') / delta('succeeded'),
     lateShare: delta('late') / completions,
     lostShare: 1 - delta('succeeded') / completions,
     wait: delta('waitSeconds') / delta('served'),

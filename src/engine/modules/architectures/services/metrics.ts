@@ -1,5 +1,6 @@
 import type { Metric } from '../../../contract/metric.ts';
 import type { Host } from '../../../contract/host.ts';
+import { UNSERVED_REQUESTS } from '../../../contract/task.ts';
 import { percent, ratio } from '../../../math/ratio.ts';
 import { billedSeconds, offeredLoad, utilisation } from './load.ts';
 import type { DeploymentValues } from './params.ts';
@@ -42,6 +43,7 @@ export const deploymentMetrics = (
     label: 'Mean queueing delay',
     unit: 's',
     help: 'Mean time from joining a queue to the start of service.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     count: ({ served }) => served,
     read: ({ served, waitSeconds }) => ratio(waitSeconds, served),
@@ -51,6 +53,7 @@ export const deploymentMetrics = (
     label: 'Probability of waiting',
     unit: '%',
     help: 'Percentage of served requests that found all workers busy.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     count: ({ served }) => served,
     read: ({ served, queued }) => percent(queued, served),
@@ -60,6 +63,8 @@ export const deploymentMetrics = (
     label: 'Attempts per request',
     unit: '',
     help: 'Call attempts at all services divided by completed requests.',
+    kind: 'cost',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     primary: true,
     count: ({ completed }) => completed,
@@ -112,6 +117,8 @@ export const deploymentMetrics = (
     label: 'Cost',
     unit: 'agent-s',
     help: 'Total running time of all replicas, excluding spares.',
+    kind: 'cost',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     read: (...args) => billedSeconds(toDeployment(...args)),
   },
@@ -119,10 +126,12 @@ export const deploymentMetrics = (
     id: 'cost-each',
     label: 'Cost per request',
     unit: 'agent-s',
-    help: 'Replica running time divided by completed requests.',
+    help: 'Replica running time divided by successful requests.',
+    kind: 'cost',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
-    count: ({ completed }) => completed,
-    read: (state, ...args) => ratio(billedSeconds(toDeployment(state, ...args)), state.completed),
+    count: ({ succeeded }) => succeeded,
+    read: (state, ...args) => ratio(billedSeconds(toDeployment(state, ...args)), state.succeeded),
   },
   {
     id: 'replicas',
@@ -166,6 +175,7 @@ export const staleness: Metric<DeploymentState, DeploymentValues> = {
   label: 'Staleness',
   unit: 's',
   help: 'Mean time from a write until it is passed to another agent. It is 0 if the lock holder updates everyone.',
+  leavesOut: UNSERVED_REQUESTS,
   better: 'less',
   count: ({ copies }) => copies.deliveries,
   read: ({ copies }) => ratio(copies.delaySeconds, copies.deliveries),

@@ -35,6 +35,7 @@ export function closeRequest(
   const right = !request.failed;
   state.requests.delete(task.serial);
   state.completed += 1;
+  if (right) state.succeeded += 1;
   if (state.deploying !== NO_DEPLOY) {
     state.completedInDeploy += 1;
     if (request.failed) state.failedInDeploy += 1;

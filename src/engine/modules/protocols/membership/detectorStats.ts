@@ -2,7 +2,15 @@ import { type Channel, perAgent } from '../../../contract/channel.ts';
 import type { Verdict } from '../../../contract/frame.ts';
 import type { Host } from '../../../contract/host.ts';
 import type { Metric } from '../../../contract/metric.ts';
-import { addDelay, createMeanDelay, type MeanDelay, readMeanDelay } from './meanDelay.ts';
+import {
+  addDelay,
+  createMeanDelay,
+  type MeanDelay,
+  missingPercent,
+  readMeanDelay,
+  UNDETECTED_CRASHES,
+  undetectedMetric,
+} from './meanDelay.ts';
 
 /**
  * Measures a failure detector against the true state of the agents. No agent reads these fields. A monitor is an
@@ -15,6 +23,7 @@ export interface DetectorStats {
   crashedAt: Float64Array;
   /** When its latest crash was first suspected, or Infinity if it has not been. */
   detectedAt: Float64Array;
+  crashes: number;
   suspicions: number;
   falseSuspicions: number;
   /** Suspicions that ended because a heartbeat arrived. */
@@ -26,6 +35,7 @@ export const createDetectorStats = ({ n }: Host): DetectorStats => ({
   suspectedBy: new Int32Array(n),
   crashedAt: new Float64Array(n).fill(Infinity),
   detectedAt: new Float64Array(n).fill(Infinity),
+  crashes: 0,
   suspicions: 0,
   falseSuspicions: 0,
   withdrawnSuspicions: 0,
@@ -75,11 +85,13 @@ export const detectorMetrics: readonly Metric<DetectorStats>[] = [
     label: 'Detection time',
     unit: 's',
     help: 'Mean time from a crash until the first monitor suspects it.',
+    leavesOut: UNDETECTED_CRASHES,
     better: 'less',
     primary: true,
     sinceStartOnly: true,
     read: ({ detectionTime }) => readMeanDelay(detectionTime),
   },
+  { ...undetectedMetric, read: ({ detectionTime, crashes }) => missingPercent(detectionTime, crashes) },
   {
     id: 'suspicions',
     label: 'Suspicions',
@@ -129,6 +141,7 @@ export function dropSuspicion(stats: DetectorStats, subject: number): void {
 }
 
 export function recordCrash(stats: DetectorStats, host: Host, agent: number): void {
+  stats.crashes += 1;
   stats.crashedAt[agent] = host.now;
   stats.detectedAt[agent] = Infinity;
 }

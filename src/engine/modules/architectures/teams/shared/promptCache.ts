@@ -3,6 +3,7 @@
  * read before comes from the cache, which never misses, and the rest is new.
  */
 import type { Metric } from '../../../../contract/metric.ts';
+import { UNFINISHED_TASKS } from '../../../../contract/task.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { CommonValues } from './commonValues.ts';
 import type { Team } from './state.ts';
@@ -45,18 +46,22 @@ export const billMetrics: readonly Metric<{ totals: Totals }>[] = [
     label: 'Cost per task',
     unit: '$',
     help: 'Mean price of a task’s tokens, with a prompt cache that never misses.',
+    kind: 'cost',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     sinceStartOnly: true,
     period: 'finished tasks',
-    read: ({ totals }) => ratio(totals.bill, totals.submittedTasks),
+    read: ({ totals }) => ratio(totals.bill, totals.handedInTasks),
   },
   {
     id: 'rereadBill',
     label: 'Cost of rereading',
     unit: '$',
     help: 'The part of a task’s cost that pays for rereading contexts from the prompt cache.',
+    kind: 'cost',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     sinceStartOnly: true,
-    read: ({ totals }) => ratio(totals.rereadBill, totals.submittedTasks),
+    read: ({ totals }) => ratio(totals.rereadBill, totals.handedInTasks),
   },
 ];

@@ -1,6 +1,6 @@
 /** The end of a task: `submitAnswer` picks each step's result, scores it, and updates totals and reputations. */
 import { CONTAMINATED, OVERLOOKED, STATE_LOST } from '../../../../contract/results.ts';
-import { type Answer, inTime, type Judged } from '../../../../contract/task.ts';
+import { type Answer, inTime, isHandedIn, type Judged } from '../../../../contract/task.ts';
 import { OPEN, RIGHT } from '../../../../contract/work.ts';
 import { mostCommon } from '../../../remedies/shared/vote.ts';
 import { payRewards } from '../incentives/payout.ts';
@@ -45,6 +45,8 @@ export function submitAnswer<V extends TeamValues>(team: Team<V>, design: Design
   };
   // The team stopped early if a step that it had planned has no result.
   if (done + overlooked < stepCount) answer.cut = findLimit(team);
+  if (answer.cut && answer.cut !== 'crash' && done > 0) answer.isPartial = true;
+  if (isHandedIn(answer)) totals.handedInTasks += 1;
   // The quarantine mitigation asks for each agent's results by setting `without`.
   if (task.without) answer.judged = judged;
   if (run.modelAttempts) answer.attempts = run.modelAttempts;

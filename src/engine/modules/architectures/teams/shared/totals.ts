@@ -59,6 +59,8 @@ export type FailureCause = 'error' | 'overlooked' | 'stateLost' | 'deadline' | '
 /** Totals over submitted tasks, from which the team metrics are computed. */
 export interface Totals extends Usage {
   submittedTasks: number;
+  /** Those that were not given up or lost. They bear the time and cost of all. */
+  handedInTasks: number;
   /** Task duration × agents, whether they were busy or idle. */
   agentSeconds: number;
   /** Busy time of all agents, in turns. */
@@ -84,6 +86,7 @@ export interface Totals extends Usage {
 export const createTotals = (agents: number): Totals => ({
   ...createUsage(),
   submittedTasks: 0,
+  handedInTasks: 0,
   agentSeconds: 0,
   agentTurns: 0,
   bill: 0,

@@ -5,6 +5,7 @@
  */
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { DIRECTION_NAMES, DIRECTIONS } from '../../rl/gridMap.ts';
 import { recordStep, returnMetrics, createReturns, episodeCount } from '../../rl/episodeReturns.ts';
@@ -95,6 +96,8 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
       short: 'Steps to capture',
       unit: '',
       help: 'Mean length of all completed episodes.',
+      kind: 'time',
+      leavesOut: { metric: 'unserved', clause: 'of steps go to a hunt that never ends' },
       better: 'less',
       primary: true,
       // A capture ends the recorded episode of every hunter, so hunter 0 stands for all.
@@ -103,6 +106,19 @@ export const pursuit = defineEnvironment<typeof params, PursuitState>({
     },
     ...knowledgeMetrics,
     reportsMetric,
+    {
+      id: 'unserved',
+      label: 'Steps in an overdue hunt',
+      short: 'Overdue hunt',
+      unit: '%',
+      help: 'Share of all steps that belong to the present episode, once it has lasted far longer than the others.',
+      better: 'less',
+      sinceStartOnly: true,
+      read({ episodes, totalSteps, stepsSinceCapture }) {
+        const isOverdue = stepsSinceCapture > patienceSeconds(ratio(totalSteps[0], episodes[0]), episodes[0]);
+        return unservedPercent({ served: totalSteps[0], overdue: isOverdue ? stepsSinceCapture : 0 });
+      },
+    },
   ],
   warnings: ({ n }, values) => {
     const warnings: string[] = [];

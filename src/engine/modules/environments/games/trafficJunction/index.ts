@@ -9,7 +9,7 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
-import { ratio } from '../../../../math/ratio.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordStep, returnMetrics, type Returns, createReturns } from '../../rl/episodeReturns.ts';
 import { type Cars, createCars, cellOf, markCollisions, pathsFor, observeCar, countStates } from './cars.ts';
 import { createHistory, type History, recordCollisions, recordDecisions } from './history.ts';
@@ -37,6 +37,8 @@ export interface JunctionState extends Returns {
   /** Cars that have left the grid, and their total time on it. */
   trips: number;
   travelSteps: number;
+  /** Cars that were still on the grid at the end of an episode. */
+  stranded: number;
   /** The last observation of a car that was on the road at the step limit, or -1 if it left the grid. */
   truncatedAt: Int32Array;
 }
@@ -128,10 +130,21 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
       label: 'Travel time',
       unit: 'steps',
       help: 'Mean number of steps from entering the grid to leaving it.',
+      kind: 'time',
+      leavesOut: { metric: 'unserved', clause: 'of cars never get through' },
       better: 'less',
       primary: true,
       count: ({ trips }) => trips,
       read: ({ travelSteps, trips }) => travelSteps / trips,
+    },
+    {
+      id: 'unserved',
+      label: 'Stranded cars',
+      unit: '%',
+      help: 'Share of cars that were still on the grid when their episode ended.',
+      better: 'less',
+      count: ({ trips, stranded }) => trips + stranded,
+      read: ({ trips, stranded }) => percent(stranded, trips + stranded),
     },
   ],
 
@@ -162,6 +175,7 @@ export const trafficJunction = defineEnvironment<typeof params, JunctionState>({
     history: createHistory(Number(values.size)),
     trips: 0,
     travelSteps: 0,
+    stranded: 0,
     truncatedAt: new Int32Array(host.n).fill(-1),
   }),
   begin: (state, host, values) => spawnCars(state.cars, host, values),
@@ -252,6 +266,7 @@ function finishEpisode(state: JunctionState): void {
   if (state.hadCollision) state.failed += 1;
   state.hadCollision = false;
   state.episodeStep = 0;
+  state.stranded += state.cars.path.filter((path) => path >= 0).length;
   state.cars.path.fill(-1);
   state.cars.collided.fill(0);
 }

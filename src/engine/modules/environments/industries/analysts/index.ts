@@ -157,6 +157,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       label: 'Time per decision',
       unit: 's',
       help: 'Mean time to reach a group forecast.',
+      leavesOut: { metric: 'unserved', clause: 'of rounds end without a forecast' },
       better: 'less',
       count: ({ decisions }) => decisions,
       read: ({ decisionSeconds, decisions }) => ratio(decisionSeconds, decisions),
@@ -170,6 +171,15 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
       better: 'more',
       count: ({ decisions }) => decisions,
       read: ({ signalsUsed, decisions }) => ratio(signalsUsed, decisions),
+    },
+    {
+      id: 'unserved',
+      label: 'Abandoned rounds',
+      unit: '%',
+      help: 'Percentage of rounds that ended without a group forecast.',
+      better: 'less',
+      count: ({ decisions, abandoned }) => decisions + abandoned,
+      read: ({ decisions, abandoned }) => percent(abandoned, decisions + abandoned),
     },
   ],
 

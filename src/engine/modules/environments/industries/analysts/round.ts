@@ -234,7 +234,10 @@ function finishRound(state: AnalystsState, host: Host, values: Values): void {
       ? state.forecast.some((one) => one !== SILENT)
       : signalsUsed > 0 && host.alive[state.aggregator] === 1;
   // There is nothing to score, so the analysts turn to another stock.
-  if (!hasForecast) return startRound(state, host, values);
+  if (!hasForecast) {
+    state.abandoned += 1;
+    return startRound(state, host, values);
+  }
   const estimate = groupForecast(state, host, values);
   const stockIsGood = state.truth > 0;
   // An estimate of 0 is undecided, and counts as wrong.

@@ -65,6 +65,8 @@ export interface AnalystsState {
 
   /** Totals over completed group decisions. */
   decisions: number;
+  /** Rounds that ended without a decision. */
+  abandoned: number;
   correctDecisions: number;
   squaredError: number;
   cascades: number;
@@ -105,6 +107,7 @@ export const createState = (n: number): AnalystsState => ({
   bestPrecision: -1,
   pastDecisions: [],
   decisions: 0,
+  abandoned: 0,
   correctDecisions: 0,
   squaredError: 0,
   cascades: 0,

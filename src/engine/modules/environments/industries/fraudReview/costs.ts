@@ -15,6 +15,9 @@ export const fraudLoss = (state: FraudReviewState): number =>
 export const totalCost = (state: FraudReviewState, { reviewCost, alarmCost }: Values): number =>
   fraudLoss(state) + state.reviewed * reviewCost + state.falseDeclines * alarmCost;
 
+/** An alert on hold has cost neither a review nor a loss yet. */
+export const HELD_ALERTS = { metric: 'unserved', clause: 'of alerts are still waiting' };
+
 const costMetric = (
   id: string,
   label: string,
@@ -26,6 +29,8 @@ const costMetric = (
   unit: '€',
   help: `${what}, per 1,000 payments.`,
   better: 'less',
+  kind: 'cost',
+  leavesOut: HELD_ALERTS,
   count: ({ payments }) => payments,
   read: (state, _host, values) => ratio(1000 * euros(state, values), state.payments),
 });

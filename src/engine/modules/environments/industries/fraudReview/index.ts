@@ -9,6 +9,7 @@ import { formatMoney } from '../../../../contract/format.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import type { Step } from '../../../../contract/task.ts';
+import { unservedPercent } from '../../../../math/openWork.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { setSkill } from '../../../actions/traitActions.ts';
 import { markIdle, utilizationPercent } from '../shared/serverPool.ts';
@@ -23,7 +24,7 @@ import {
   screenPayment,
   startReviews,
 } from './alerts.ts';
-import { costMetrics, fraudLoss, fraudReviewScaling, totalCost } from './costs.ts';
+import { costMetrics, fraudLoss, fraudReviewScaling, HELD_ALERTS, totalCost } from './costs.ts';
 import { params, type Values } from './params.ts';
 import { RULES } from './rules.ts';
 import { scenes } from './scenes.ts';
@@ -83,6 +84,8 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       short: 'Cost',
       unit: '€',
       help: 'Fraud losses, review costs and false decline costs per 1,000 payments.',
+      kind: 'cost',
+      leavesOut: HELD_ALERTS,
       better: 'less',
       primary: true,
       count: ({ payments }) => payments,
@@ -93,6 +96,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       label: 'Fraud value stopped',
       unit: '%',
       help: 'Percentage of fraudulent value that was declined or is still held.',
+      leavesOut: HELD_ALERTS,
       better: 'more',
       primary: true,
       count: ({ frauds }) => frauds,
@@ -106,6 +110,7 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       unit: '%',
       better: 'less',
       help: 'Percentage of closed alerts that went through without review.',
+      leavesOut: HELD_ALERTS,
       primary: true,
       count: ({ expired, reviewed }) => expired + reviewed,
       read: ({ expired, reviewed }) => percent(expired, expired + reviewed),
@@ -159,11 +164,23 @@ export const fraudReview = defineEnvironment<typeof params, FraudReviewState>({
       short: 'All losses',
       unit: '€',
       help: 'Total value of the fraudulent payments that went through: without an alert, unreviewed or approved.',
+      kind: 'cost',
+      leavesOut: HELD_ALERTS,
       better: 'less',
       cumulative: true,
       read: (state) => fraudLoss(state),
     },
     ...costMetrics,
+    {
+      id: 'unserved',
+      label: 'Backlog',
+      unit: '%',
+      help: 'Percentage of alerts that have piled up in the queue. It is 0 while reviews and expiries keep up.',
+      better: 'less',
+      sinceStartOnly: true,
+      read: ({ reviewed, expired, waiting }) =>
+        unservedPercent({ served: reviewed + expired, open: waiting }),
+    },
   ],
 
   agentName: (_state, _host, _values, agent) => `Reviewer ${agent}`,

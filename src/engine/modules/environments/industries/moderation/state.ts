@@ -62,6 +62,8 @@ export interface ModerationState {
   clicksBySlot: Float64Array;
   correctRemovals: number;
   falseRemovals: number;
+  /** Harmful items that left the catalogue without being removed. */
+  neverRemoved: number;
   /** Total views that the removed harmful items had received. */
   viewsBeforeRemoval: number;
   reviewed: number;
@@ -100,6 +102,7 @@ export function createState(n: number, { catalogue, slots }: Values): Moderation
     clicksBySlot: new Float64Array(slots),
     correctRemovals: 0,
     falseRemovals: 0,
+    neverRemoved: 0,
     viewsBeforeRemoval: 0,
     reviewed: 0,
     waiting: 0,
@@ -119,6 +122,7 @@ export function uploadItem(state: ModerationState, host: Host, values: Values): 
   const { moduleRandom } = host;
   const item = state.uploaded % state.serial.length;
   if (state.status[item] === QUEUED) state.waiting -= 1;
+  if (state.isHarmful[item] && state.status[item] !== REMOVED) state.neverRemoved += 1;
   const isHarmful = moduleRandom.flip(values.badShare);
   const { top: topAttraction, lure: harmfulFactor } = values;
   const popularityRank = 1 + moduleRandom.below(POPULARITY_RANKS);

@@ -70,6 +70,8 @@ function deteriorate(state: TriageState, host: Host, values: Values, patient: Pa
     state.patients.delete(patient.id);
     state.waiting -= 1;
     state.deaths += 1;
+    state.died[patient.arrivalLevel] += 1;
+    state.diedWaitSeconds[patient.arrivalLevel] += secondsWaited(patient, host.now);
     if (patient.logId >= 0) host.log?.recordResult(patient.logId, LATE);
     host.note(
       'lost',

@@ -5,18 +5,18 @@ import { percent, ratio } from '../../../../math/ratio.ts';
 import { utilizationPercent } from '../shared/serverPool.ts';
 import { isWithinTarget } from './care.ts';
 import type { Values } from './params.ts';
-import { ACUITY_NAMES, isWaiting, LEVELS, type TriageState } from './state.ts';
+import { ACUITY_NAMES, isWaiting, LEVELS, type Patient, secondsWaited, type TriageState } from './state.ts';
 
 export const metrics: readonly Metric<TriageState, Values>[] = [
   {
     id: 'in-time',
     label: 'Seen within target',
     unit: '%',
-    help: 'Percentage of patients seen whose wait met the target for their acuity on arrival.',
+    help: 'Percentage of seen, deceased or overdue patients whose wait met the target for their acuity on arrival.',
     better: 'more',
     primary: true,
-    count: ({ seen }) => sum(seen),
-    read: ({ seen, seenInTarget }) => percent(sum(seenInTarget), sum(seen)),
+    count: countDue,
+    read: (state, host, values) => percent(sum(state.seenInTarget), countDue(state, host, values)),
   },
   {
     id: 'waiting',
@@ -108,21 +108,72 @@ export const metrics: readonly Metric<TriageState, Values>[] = [
     read: (state, host, values) =>
       percent(state.falseNegatives + state.falsePositives, countOutcomes(state, host, values)),
   },
+  ...Array.from({ length: LEVELS }, (_, levelIndex) => unseenMetric(levelIndex)),
 ];
+
+/** The patients who are still waiting past their target. */
+function listOverdue({ patients }: TriageState, host: Host, values: Values): Patient[] {
+  return [...patients.values()].filter(
+    (patient) => isWaiting(patient) && !isWithinTarget(host, values, patient),
+  );
+}
+
+function countDue(state: TriageState, host: Host, values: Values): number {
+  return sum(state.seen) + state.deaths + listOverdue(state, host, values).length;
+}
+
+/** The patients of one arrival level who were seen, have died or are overdue, and their total wait so far. */
+function tallyLevel(state: TriageState, host: Host, values: Values, levelIndex: number) {
+  const overdue = listOverdue(state, host, values).filter(({ arrivalLevel }) => arrivalLevel === levelIndex);
+  const unseen = state.died[levelIndex] + overdue.length;
+  const ended = state.waitSeconds[levelIndex] + state.diedWaitSeconds[levelIndex];
+  return {
+    unseen,
+    due: state.seen[levelIndex] + unseen,
+    seconds: overdue.reduce((total, patient) => total + secondsWaited(patient, host.now), ended),
+  };
+}
+
+/** An acuity name starts with its level's digit and a space. */
+function nameLevel(levelIndex: number): string {
+  return ACUITY_NAMES[levelIndex].slice(2);
+}
 
 /** The mean wait at one acuity level. `levelIndex` counts from 0, and the levels on screen from 1. */
 function waitMetric(levelIndex: number): Metric<TriageState, Values> {
-  // An acuity name starts with its level's digit and a space.
-  const name = ACUITY_NAMES[levelIndex].slice(2);
+  const name = nameLevel(levelIndex);
   return {
     id: `wait-${levelIndex + 1}`,
     label: `Wait of ${name.toLowerCase()} cases`,
     short: `${name} wait`,
     unit: 'min',
-    help: `Mean wait of patients who arrived at acuity level ${levelIndex + 1}.`,
+    help: `Mean wait of patients who arrived at acuity level ${levelIndex + 1}. One who has died or is overdue counts with the wait so far.`,
     better: 'less',
-    count: ({ seen }) => seen[levelIndex],
-    read: ({ seen, waitSeconds }) => ratio(waitSeconds[levelIndex], seen[levelIndex]) / 60,
+    leavesOut: {
+      metric: `unseen-${levelIndex + 1}`,
+      clause: `of ${name.toLowerCase()} cases are never seen`,
+    },
+    count: (...args) => tallyLevel(...args, levelIndex).due,
+    read(...args) {
+      const { seconds, due } = tallyLevel(...args, levelIndex);
+      return ratio(seconds, due) / 60;
+    },
+  };
+}
+
+function unseenMetric(levelIndex: number): Metric<TriageState, Values> {
+  return {
+    id: `unseen-${levelIndex + 1}`,
+    label: `${nameLevel(levelIndex)} cases unseen`,
+    short: `Unseen, level ${levelIndex + 1}`,
+    unit: '%',
+    help: `Percentage of patients at acuity level ${levelIndex + 1} who died or are still waiting past their target.`,
+    better: 'less',
+    sinceStartOnly: true,
+    read(...args) {
+      const { unseen, due } = tallyLevel(...args, levelIndex);
+      return percent(unseen, due);
+    },
   };
 }
 
@@ -137,8 +188,6 @@ function countOutcomes(state: TriageState, host: Host, values: Values): number {
 
 /** Patients who were seen late or misdiagnosed, who died, or who are still waiting past their target. */
 function countFailures(state: TriageState, host: Host, values: Values): number {
-  let overdue = 0;
-  for (const patient of state.patients.values())
-    if (isWaiting(patient) && !isWithinTarget(host, values, patient)) overdue += 1;
+  const overdue = listOverdue(state, host, values).length;
   return countDiagnoses(state) - state.timelyAndCorrect + state.deaths + overdue;
 }

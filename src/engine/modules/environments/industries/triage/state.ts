@@ -63,6 +63,9 @@ export interface TriageState {
   seen: Float64Array;
   waitSeconds: Float64Array;
   seenInTarget: Float64Array;
+  /** Per arrival level: the patients who died unseen, and their total wait. */
+  died: Float64Array;
+  diedWaitSeconds: Float64Array;
   /** Patients who deteriorated at least once. */
   deteriorated: number;
   deaths: number;
@@ -90,6 +93,8 @@ export const createState = (n: number): TriageState => ({
   seen: new Float64Array(LEVELS),
   waitSeconds: new Float64Array(LEVELS),
   seenInTarget: new Float64Array(LEVELS),
+  died: new Float64Array(LEVELS),
+  diedWaitSeconds: new Float64Array(LEVELS),
   deteriorated: 0,
   deaths: 0,
   truePositives: 0,

@@ -4,7 +4,7 @@
  */
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
-import type { AttemptOdds, Step } from '../../../../contract/task.ts';
+import { type AttemptOdds, isHandedIn, type Step } from '../../../../contract/task.ts';
 import { normalCdf, normalQuantile, sqrt } from '../../../../math/index.ts';
 import type { AttemptModel } from '../../../tasks/attemptCurves.ts';
 import { attemptsDemo } from '../demos.ts';
@@ -79,11 +79,13 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
     const { cheap, strong } = modelsOf(values);
     return {
       answered: 0,
+      handedIn: 0,
       solved: 0,
       found: 0,
       calls: 0,
       cost: 0,
       seconds: 0,
+      longestSeconds: 0,
       cheapTable: tabulateDifficulty(cheap),
       strongTable: tabulateDifficulty(strong),
       rank: host.moduleRandom.uniform(),
@@ -101,10 +103,15 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
     state.found += Number(right || (made?.isFound ?? false));
     state.calls += made?.calls ?? 0;
     state.cost += made?.cost ?? 0;
-    state.seconds += host.now - state.arrivedAt;
+    const seconds = host.now - state.arrivedAt;
+    state.arrivedAt = Infinity;
+    if (isHandedIn(answer)) {
+      state.handedIn += 1;
+      state.seconds += seconds;
+      state.longestSeconds = Math.max(state.longestSeconds, seconds);
+    }
     if (host.log) rememberTask(state, values, answer);
-    if (!isFinished(state, values))
-      host.after(NO_AGENT, ARRIVAL_TIMER, host.now > state.arrivedAt ? 0 : IDLE_SECONDS);
+    if (!isFinished(state, values)) host.after(NO_AGENT, ARRIVAL_TIMER, seconds > 0 ? 0 : IDLE_SECONDS);
   },
   verdict: (state, _host, values) =>
     isFinished(state, values)

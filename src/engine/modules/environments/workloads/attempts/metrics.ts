@@ -1,18 +1,50 @@
+import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { UNFINISHED_TASKS } from '../../../../contract/task.ts';
+import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 
 /** Sums over finished tasks. */
 export interface Totals {
   answered: number;
+  /** Those that were not given up or lost. */
+  handedIn: number;
   solved: number;
   /** Tasks on which at least one attempt was correct. */
   found: number;
   calls: number;
   /** In cents. */
   cost: number;
+  /** Of the tasks that were handed in: their total time, and the longest. */
   seconds: number;
+  longestSeconds: number;
+  /** When the open task arrived, or Infinity between tasks. */
+  arrivedAt: number;
 }
 
-const count = ({ answered }: Totals): number => answered;
+/** 1 if the open task has waited far longer than any other took, and otherwise 0. */
+const countOverdue = ({ arrivedAt, longestSeconds, handedIn }: Totals, { now }: Host): number =>
+  Number(now - arrivedAt > patienceSeconds(longestSeconds, handedIn));
+
+const countDue = (totals: Totals, host: Host): number => totals.answered + countOverdue(totals, host);
+
+/** A share of the answered and overdue tasks. */
+const share = (part: (totals: Totals, due: number) => number) => ({
+  countsOverdue: true,
+  count: countDue,
+  read(totals: Totals, host: Host) {
+    const due = countDue(totals, host);
+    return percent(part(totals, due), due);
+  },
+});
+
+/** A total, divided among the tasks that were handed in. */
+const perTask = (kind: 'time' | 'cost', total: 'cost' | 'calls' | 'seconds') => ({
+  kind,
+  leavesOut: UNFINISHED_TASKS,
+  count: ({ handedIn }: Totals) => handedIn,
+  read: (totals: Totals) => ratio(totals[total], totals.handedIn),
+});
 
 /** Means are NaN before the first answer. */
 export const metrics: readonly Metric<Totals>[] = [
@@ -20,38 +52,34 @@ export const metrics: readonly Metric<Totals>[] = [
     id: 'success',
     label: 'Task success rate',
     unit: '%',
-    help: 'Share of finished tasks whose submitted answer is correct.',
+    help: 'Share of finished or overdue tasks whose submitted answer is correct.',
     better: 'more',
     primary: true,
-    count,
-    read: ({ solved, answered }) => (100 * solved) / answered,
+    ...share(({ solved }) => solved),
   },
   {
     id: 'found',
     label: 'Some attempt correct',
     unit: '%',
-    help: 'Share of finished tasks on which at least one attempt was correct: pass@N.',
+    help: 'Share of finished or overdue tasks on which at least one attempt was correct: pass@N.',
     better: 'more',
-    count,
-    read: ({ found, answered }) => (100 * found) / answered,
+    ...share(({ found }) => found),
   },
   {
     id: 'notFound',
     label: 'Nobody found it',
     unit: '%',
-    help: 'Share of finished tasks on which no attempt was correct.',
+    help: 'Share of finished or overdue tasks on which no attempt was correct.',
     better: 'less',
-    count,
-    read: ({ found, answered }) => (100 * (answered - found)) / answered,
+    ...share(({ found }, due) => due - found),
   },
   {
     id: 'notChosen',
     label: 'Found but not chosen',
     unit: '%',
-    help: 'Share of finished tasks on which a correct attempt was outvoted or rejected.',
+    help: 'Share of finished or overdue tasks on which a correct attempt was outvoted or rejected.',
     better: 'less',
-    count,
-    read: ({ found, solved, answered }) => (100 * (found - solved)) / answered,
+    ...share(({ found, solved }) => found - solved),
   },
   {
     id: 'cost',
@@ -60,8 +88,7 @@ export const metrics: readonly Metric<Totals>[] = [
     help: 'Mean price of a task’s attempts and checks. A debate’s reply counts as one attempt, which is a lower bound. Reviews and messages are free.',
     better: 'less',
     primary: true,
-    count,
-    read: ({ cost, answered }) => cost / answered,
+    ...perTask('cost', 'cost'),
   },
   {
     id: 'calls',
@@ -69,8 +96,7 @@ export const metrics: readonly Metric<Totals>[] = [
     unit: '',
     help: 'Mean number of attempts and debate replies per finished task.',
     better: 'less',
-    count,
-    read: ({ calls, answered }) => calls / answered,
+    ...perTask('cost', 'calls'),
   },
   {
     id: 'seconds',
@@ -78,8 +104,7 @@ export const metrics: readonly Metric<Totals>[] = [
     unit: 's',
     help: 'Mean time from arrival to answer.',
     better: 'less',
-    count,
-    read: ({ seconds, answered }) => seconds / answered,
+    ...perTask('time', 'seconds'),
   },
   {
     id: 'answered-tasks',
@@ -87,6 +112,20 @@ export const metrics: readonly Metric<Totals>[] = [
     unit: '',
     help: 'Tasks submitted, whether correct or not.',
     better: 'more',
-    read: count,
+    read: ({ answered }) => answered,
+  },
+  {
+    id: 'unserved',
+    label: 'Unfinished tasks',
+    unit: '%',
+    help: 'Share of tasks that were given up or are overdue. A wrong answer is finished.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: (totals, host) =>
+      unservedPercent({
+        served: totals.handedIn,
+        failed: totals.answered - totals.handedIn,
+        overdue: countOverdue(totals, host),
+      }),
   },
 ];

@@ -20,7 +20,6 @@ export interface AttemptsState extends Totals {
   /** The current task's rank in difficulty for the cheap and the strong model, from 0 (hardest) to 1. */
   rank: number;
   strongRank: number;
-  arrivedAt: number;
   /** The latest tasks, in recorded runs only. */
   recent: FinishedTask[];
 }

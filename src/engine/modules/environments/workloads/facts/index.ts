@@ -20,7 +20,7 @@ import { crowdScenes } from './crowdScene.ts';
 import { degreeScenes } from './degreeScene.ts';
 import { hubScenes } from './hubScene.ts';
 import { inside, TOLD } from './inside.ts';
-import { metrics } from './metrics.ts';
+import { countCarriers, metrics } from './metrics.ts';
 import { params } from './params.ts';
 import { spreadingScaling } from './scaling.ts';
 import { addToSpreadTree, clearSpreadTree, createSpreadTree } from './spreadTree.ts';
@@ -230,8 +230,7 @@ function* createUpdate(state: FactsState, host: Host, values: Values, agent: num
   state.fullSeconds = -1;
   if (state.created > 1) resetArrivalTimes(state);
   if (state.spreadTree) clearSpreadTree(state.spreadTree);
-  // `witnesses` is the share of agents that are informed from the outset. The source counts as one of them.
-  const others = Math.min(host.n - 1, Math.round(values.witnesses * host.n) - 1);
+  const others = countCarriers(values, host.n) - 1;
   const place = others < 1 ? `agent ${agent}` : `${others + 1} agents`;
   host.note('fact', `${nameItem(host, state.created)} appears at ${place}.`, agent);
   host.share(agent, slot);

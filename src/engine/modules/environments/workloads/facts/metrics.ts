@@ -5,6 +5,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { log } from '../../../../math/index.ts';
+import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { FactsState } from './state.ts';
 
@@ -21,7 +22,32 @@ function doublingSeconds({ newestSlot, halfSeconds }: FactsState, { items, now, 
   return (seconds * log(2)) / log(informed);
 }
 
-export const metrics: readonly Metric<FactsState, { own: number; limit: number }>[] = [
+interface Values {
+  own: number;
+  limit: number;
+  witnesses: number;
+}
+
+/** The agents that have an update from the outset: its source, and any further initial carriers. */
+export const countCarriers = ({ witnesses }: Values, n: number): number =>
+  Math.min(n, Math.max(1, Math.round(witnesses * n)));
+
+/** An agent that lacks an update counts once that update is far older than deliveries take, or has left the buffer. */
+function unreachedPercent(state: FactsState, { items, now, n }: Host, values: Values): number {
+  const { created, delayCount, delaySum, lastCompletionSeconds } = state;
+  // The last agent waits about twice as long as the average one.
+  const longestSeconds = Math.max(lastCompletionSeconds, 2 * ratio(delaySum, delayCount));
+  const patience = patienceSeconds(longestSeconds, delayCount);
+  let missing = created * (n - countCarriers(values, n)) - delayCount;
+  for (let slot = 0; slot < items.capacity; slot++)
+    if (items.live[slot] && now - items.bornAt[slot] <= patience) missing -= n - items.reached[slot];
+  // An agent with a wiped disk can receive an update twice.
+  return unservedPercent({ served: delayCount, overdue: Math.max(0, missing) });
+}
+
+const leavesOut = { metric: 'unserved', clause: 'of agents are never reached' };
+
+export const metrics: readonly Metric<FactsState, Values>[] = [
   {
     id: 'spread',
     label: 'Coverage',
@@ -69,14 +95,25 @@ export const metrics: readonly Metric<FactsState, { own: number; limit: number }
     unit: 's',
     better: 'less',
     help: 'Mean time from an update’s creation until an agent receives it.',
+    leavesOut,
     count: ({ delayCount }) => delayCount,
     read: ({ delayCount, delaySum }) => ratio(delaySum, delayCount),
+  },
+  {
+    id: 'unserved',
+    label: 'Never reached',
+    unit: '%',
+    help: 'Percentage of agents that an update fails to reach, over all updates. Those that may still be spreading do not count against it.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: unreachedPercent,
   },
   {
     id: 'allKnow',
     label: 'Time to full coverage',
     unit: 's',
     help: 'Time that the most recently completed update took to reach every agent.',
+    leavesOut,
     better: 'less',
     read: ({ completed, lastCompletionSeconds }) => (completed === 0 ? Number.NaN : lastCompletionSeconds),
   },

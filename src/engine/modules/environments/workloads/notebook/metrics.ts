@@ -77,6 +77,7 @@ export const metrics: readonly Metric<NotebookState, Values>[] = [
     label: 'Cost per task',
     unit: 'tasks',
     help: 'Cost of all tasks and checks, divided by the number of tasks. A task without a check costs 1.',
+    kind: 'cost',
     better: 'less',
     count: ({ tasks }) => tasks,
     read: ({ tasks, checkCost }) => ratio(tasks + checkCost, tasks),

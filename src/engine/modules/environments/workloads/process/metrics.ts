@@ -1,6 +1,8 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { SECONDS_PER_HOUR } from '../../../../contract/processSteps.ts';
+import { UNFINISHED_TASKS } from '../../../../contract/task.ts';
+import { unservedPercent } from '../../../../math/openWork.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import { pileOf, type ProcessState, queuedSecondsAt, taskSecondsAt, waitingAt } from './state.ts';
 
@@ -10,6 +12,9 @@ const elapsedSeconds = ({ finishedAt }: ProcessState, { now }: Host): number =>
 
 const perSettledHour = (growth: number, state: ProcessState, host: Host): number =>
   ratio(SECONDS_PER_HOUR * growth, elapsedSeconds(state, host) - state.settlesAt);
+
+const countWaiting = (state: ProcessState): number =>
+  (state.fresh < Infinity ? state.fresh : 0) + state.returned.length + pileOf(state);
 
 export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
   {
@@ -47,13 +52,23 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
     unit: '',
     help: 'Tasks that wait for an agent, or wait in line after the hand-off. Work that never runs out is not counted.',
     better: 'less',
-    read: (state) => (state.fresh < Infinity ? state.fresh : 0) + state.returned.length + pileOf(state),
+    read: countWaiting,
+  },
+  {
+    id: 'unserved',
+    label: 'Unfinished tasks',
+    unit: '%',
+    help: 'Share of tasks that have piled up. It is 0 while the process keeps up.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: (state) => unservedPercent({ served: state.completed, open: countWaiting(state) }),
   },
   {
     id: 'waitSeconds',
     label: 'Wait for an agent',
     unit: 's',
     help: 'Mean time from a task’s arrival until an agent takes it, including tasks that did not wait.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     count: ({ taken }) => taken,
     read: ({ waitedSeconds, taken }) => ratio(waitedSeconds, taken),
@@ -84,6 +99,7 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
     short: 'Settled wait',
     unit: 's',
     help: 'Mean wait for an agent, of the arrivals that were taken after the warm-up.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     period: 'after warm-up',
     read: ({ settled, waitedSeconds, taken }) =>
@@ -95,6 +111,7 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
     short: 'Time per task',
     unit: 's',
     help: 'Mean time from a task’s arrival, or else its start, until it is done. By Little’s law, it is the time that tasks were under way after the warm-up, over the tasks done.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     period: 'after warm-up',
     read(state, host) {
@@ -119,6 +136,7 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
     short: 'Wait at steps',
     unit: 's',
     help: 'Mean time that a task waits for tokens and slots, over all of its steps.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     period: 'after warm-up',
     read(state, host) {

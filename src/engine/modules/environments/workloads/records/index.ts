@@ -4,6 +4,7 @@
 // The calls and replies are recorded, so that tests can check them for linearizability.
 
 import { defineEnvironment } from '../../../../contract/environment.ts';
+import { UNANSWERED_COMMANDS } from '../../../../contract/protocol.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { recordsDemo } from '../demos.ts';
 import {
@@ -18,7 +19,7 @@ import {
 } from './clients.ts';
 import { checkOrder, countFullyReplicated } from './order.ts';
 import { params, type Values } from './params.ts';
-import { countDivergent, createState, latencyQuantile, type State } from './state.ts';
+import { countDivergent, createState, latencyQuantile, type State, unansweredPercent } from './state.ts';
 import { replicationScaling } from './scaling.ts';
 import { scenes } from './scenes.ts';
 
@@ -72,9 +73,12 @@ export const records = defineEnvironment<typeof params, State>({
       label: 'Median latency',
       unit: 's',
       help: 'Median client latency over the last 1,024 commands.',
+      leavesOut: UNANSWERED_COMMANDS,
       period: 'last 1,024 commands',
       better: 'less',
       primary: true,
+      sinceStartOnly: true,
+      count: ({ completed }) => completed,
       read: (state) => latencyQuantile(state, 0.5),
     },
     {
@@ -82,8 +86,11 @@ export const records = defineEnvironment<typeof params, State>({
       label: 'p99 latency',
       unit: 's',
       help: '99th percentile of client latency over the last 1,024 commands.',
+      leavesOut: UNANSWERED_COMMANDS,
       period: 'last 1,024 commands',
       better: 'less',
+      sinceStartOnly: true,
+      count: ({ completed }) => completed,
       read: (state) => latencyQuantile(state, 0.99),
     },
     {
@@ -141,6 +148,15 @@ export const records = defineEnvironment<typeof params, State>({
       better: 'more',
       count: ({ inTime, overdue, rejected }) => inTime + overdue + rejected,
       read: ({ inTime, overdue, rejected }) => percent(inTime, inTime + overdue + rejected),
+    },
+    {
+      id: 'unserved',
+      label: 'Unanswered',
+      unit: '%',
+      help: 'Percentage of commands that were rejected, still wait after a timeout, or have piled up.',
+      better: 'less',
+      sinceStartOnly: true,
+      read: unansweredPercent,
     },
   ],
 

@@ -1,3 +1,4 @@
+import { UNANSWERED_COMMANDS } from '../../../../contract/protocol.ts';
 import type { Scaling } from '../../../../contract/scaling.ts';
 
 /** Enough for the first election to be a small part of the cost. */
@@ -22,6 +23,7 @@ export const replicationScaling = (): Scaling => ({
       kind: 'cost',
       metric: 'world.sent',
       per: 'environment.answered',
+      leavesOut: UNANSWERED_COMMANDS,
       laws: ['linear', 'quadratic', 'cubic', 'power'],
       ...experiment,
     },

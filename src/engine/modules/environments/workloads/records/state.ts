@@ -3,6 +3,7 @@
  * operations.
  */
 import type { Host } from '../../../../contract/host.ts';
+import { unservedPercent } from '../../../../math/openWork.ts';
 import type { Values } from './params.ts';
 
 /** A client command. Immutable. The pair (client, sequence) identifies it across retries. */
@@ -119,6 +120,12 @@ export function latencyQuantile({ latencies, completed }: State, p: number): num
   if (count === 0) return Number.NaN;
   const sorted = latencies.slice(0, count).sort();
   return sorted[Math.min(count - 1, Math.floor(p * count))];
+}
+
+export function unansweredPercent({ completed, rejected, pending }: State): number {
+  let overdue = 0;
+  for (const { operation } of pending.values()) if (operation.attempts > 1) overdue += 1;
+  return unservedPercent({ served: completed, failed: rejected, open: pending.size, overdue });
 }
 
 /** The number of running agents whose registers differ from the most common contents. */

@@ -4,9 +4,15 @@
  */
 import type { Metric } from '../../../../contract/metric.ts';
 import type { Host } from '../../../../contract/host.ts';
-import type { Task } from '../../../../contract/task.ts';
+import { type Task, UNSERVED_REQUESTS } from '../../../../contract/task.ts';
 import type { TimeQueue } from '../../../../math/timeQueue.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
+import {
+  countArrivedBefore,
+  isBacklog,
+  patienceSeconds,
+  unservedPercent,
+} from '../../../../math/openWork.ts';
 import { totalArrivalRate, type Values } from './params.ts';
 import { binSeconds, type Histogram, percentile } from './percentiles.ts';
 
@@ -25,12 +31,15 @@ export interface RequestState {
   late: number;
   /** Successful responses without an optional service. */
   degraded: number;
-  /** The total latency of all responses, and three of its parts. The remainder is due to retries. */
+  /** The total latency of the successful responses, and three of its parts. The remainder is due to retries. */
   sojournSeconds: number;
   serviceSeconds: number;
   queueingSeconds: number;
   networkSeconds: number;
   latencies: Histogram;
+  /** The longest of those latencies, and the longest without its queueing. Neither is less than any request's work. */
+  longestSeconds: number;
+  longestUnqueuedSeconds: number;
   /** Time integrals of the number in the system and of its square, up to `occupancyUpdatedAt`. */
   occupancyIntegral: number;
   occupancySquaredIntegral: number;
@@ -76,11 +85,12 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'sojourn',
     label: 'Mean latency',
     unit: 's',
-    help: 'Mean time W from a request’s arrival to its response.',
+    help: 'Mean time W from a request’s arrival to its successful response.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     primary: true,
-    count: ({ answered }) => answered,
-    read: ({ sojournSeconds, answered }) => ratio(sojournSeconds, answered),
+    count: ({ succeeded }) => succeeded,
+    read: ({ sojournSeconds, succeeded }) => ratio(sojournSeconds, succeeded),
   },
   {
     id: 'per-user',
@@ -94,7 +104,8 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'p50',
     label: 'Median latency',
     unit: 's',
-    help: '50th percentile of response time.',
+    help: '50th percentile of the latency of successful responses.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     percentile: { rank: 0.5, histogram },
     read: ({ latencies }) => percentile(latencies, 0.5),
@@ -104,7 +115,8 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     label: 'p95 latency',
     quantity: 'tail latency',
     unit: 's',
-    help: '95th percentile of response time.',
+    help: '95th percentile of the latency of successful responses.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     percentile: { rank: 0.95, histogram },
     read: ({ latencies }) => percentile(latencies, 0.95),
@@ -114,7 +126,8 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     label: 'p99 latency',
     quantity: 'tail latency',
     unit: 's',
-    help: '99th percentile of response time.',
+    help: '99th percentile of the latency of successful responses.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
     primary: true,
     percentile: { rank: 0.99, histogram },
@@ -124,11 +137,12 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'availability',
     label: 'Availability',
     unit: '%',
-    help: 'Percentage of responses that were successful and on time.',
+    help: 'Percentage of answered or overdue requests with a successful, on-time response.',
     better: 'more',
     primary: true,
-    count: ({ answered }) => answered,
-    read: ({ answered, succeeded, late }) => percent(succeeded - late, answered),
+    countsOverdue: true,
+    count: countDue,
+    read: (state, host, values) => percent(state.succeeded - state.late, countDue(state, host, values)),
   },
   {
     id: 'in-system',
@@ -142,10 +156,26 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'missed',
     label: 'Failed or late',
     unit: '%',
-    help: 'Percentage of completed, rejected or overdue requests without a successful, on-time response.',
+    help: 'Percentage of answered or overdue requests without a successful, on-time response.',
     better: 'less',
-    count: (state, host) => countDue(state, host),
-    read: failedOrLatePercent,
+    countsOverdue: true,
+    count: countDue,
+    read: (state, host, values) =>
+      100 * (1 - ratio(state.succeeded - state.late, countDue(state, host, values))),
+  },
+  {
+    id: 'unserved',
+    label: 'Not served',
+    unit: '%',
+    help: 'Percentage of requests that failed, are overdue or have piled up. Latency and cost per request leave them out.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: (state, host, values) =>
+      unservedPercent({
+        served: state.succeeded,
+        failed: state.answered - state.succeeded + state.refused,
+        overdue: countOverdue(state, host, values),
+      }),
   },
   {
     id: 'silence',
@@ -177,37 +207,41 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     label: 'Service time',
     unit: 's',
     help: 'The part of the mean latency spent working, along the slowest path of each request.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ serviceSeconds, answered }) => ratio(serviceSeconds, answered),
+    count: ({ succeeded }) => succeeded,
+    read: ({ serviceSeconds, succeeded }) => ratio(serviceSeconds, succeeded),
   },
   {
     id: 'latency-queueing',
     label: 'Queueing time',
     unit: 's',
     help: 'The part of the mean latency spent waiting for a worker or the lock, or slowed by processor sharing.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ queueingSeconds, answered }) => ratio(queueingSeconds, answered),
+    count: ({ succeeded }) => succeeded,
+    read: ({ queueingSeconds, succeeded }) => ratio(queueingSeconds, succeeded),
   },
   {
     id: 'latency-network',
     label: 'Network time',
     unit: 's',
     help: 'The part of the mean latency spent in transit between services.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ networkSeconds, answered }) => ratio(networkSeconds, answered),
+    count: ({ succeeded }) => succeeded,
+    read: ({ networkSeconds, succeeded }) => ratio(networkSeconds, succeeded),
   },
   {
     id: 'latency-retries',
     label: 'Retry time',
     unit: 's',
     help: 'The part of the mean latency lost to failed attempts, timeouts, backoff and the wait before a hedge.',
+    leavesOut: UNSERVED_REQUESTS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ sojournSeconds, serviceSeconds, queueingSeconds, networkSeconds, answered }) =>
-      ratio(Math.max(0, sojournSeconds - serviceSeconds - queueingSeconds - networkSeconds), answered),
+    count: ({ succeeded }) => succeeded,
+    read: ({ sojournSeconds, serviceSeconds, queueingSeconds, networkSeconds, succeeded }) =>
+      ratio(Math.max(0, sojournSeconds - serviceSeconds - queueingSeconds - networkSeconds), succeeded),
   },
 ];
 
@@ -232,13 +266,27 @@ function recoveredPercent(state: RequestState, host: Host, values: Values): numb
   return share >= 0.5 ? 100 : 0;
 }
 
-/** The requests that have been answered or refused, or are past their deadline. */
-function countDue({ open, answered, refused }: RequestState, host: Host): number {
-  let due = answered + refused;
-  for (const { deadline } of open.values()) if (host.now > deadline) due += 1;
-  return due;
+/** The open requests that have waited far longer than any successful one took. */
+export const countStuck = ({ open, longestSeconds, succeeded }: RequestState, { now }: Host): number =>
+  countArrivedBefore(open.values(), now - patienceSeconds(longestSeconds, succeeded));
+
+/** The open requests that are past their deadline. Without one, those that are stuck or in a backlog. */
+function countOverdue(state: RequestState, host: Host, { arrivals, deadlineSeconds }: Values): number {
+  const { open, offered, succeeded, longestUnqueuedSeconds } = state;
+  if (deadlineSeconds > 0) {
+    let overdue = 0;
+    for (const { deadline } of open.values()) if (host.now > deadline) overdue += 1;
+    return overdue;
+  }
+  // In a growing queue, the latest responses have waited as long as the open requests, so none of these looks stuck.
+  const queued = countArrivedBefore(
+    open.values(),
+    host.now - patienceSeconds(longestUnqueuedSeconds, succeeded),
+  );
+  return arrivals !== 'closed' && isBacklog(queued, offered) ? queued : countStuck(state, host);
 }
 
-function failedOrLatePercent(state: RequestState, host: Host): number {
-  return 100 * (1 - ratio(state.succeeded - state.late, countDue(state, host)));
+/** The requests that have been answered or refused, or are overdue. */
+function countDue(state: RequestState, host: Host, values: Values): number {
+  return state.answered + state.refused + countOverdue(state, host, values);
 }

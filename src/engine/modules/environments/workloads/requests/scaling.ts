@@ -169,7 +169,7 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
     unit: 's',
     kind: 'time',
     breakdown: 'latency',
-    missing: 'no request is answered',
+    missing: 'no request is served',
     ...steadyState,
   } as const;
   const help = 'At the scenario’s own load.';

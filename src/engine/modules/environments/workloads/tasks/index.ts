@@ -8,7 +8,7 @@ import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { givenTasks } from '../../../tasks/given.ts';
 import { MAX_STEPS } from '../../../tasks/shapes.ts';
-import { type Answer, inTime, type Task } from '../../../../contract/task.ts';
+import { type Answer, inTime, isHandedIn, type Task } from '../../../../contract/task.ts';
 import { tasksDemo } from '../demos.ts';
 import { clearComplexityCache } from './complexity.ts';
 import { drawSteps, drawValue, type Values } from './generate.ts';
@@ -49,6 +49,8 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
       pendingArrivals: 0,
       refused: 0,
       answered: 0,
+      handedIn: 0,
+      complete: 0,
       solved: 0,
       late: 0,
       undetectedFailures: 0,
@@ -58,6 +60,7 @@ export const tasks = defineEnvironment<typeof params, TasksState>({
       turns: 0,
       tokens: 0,
       secondsSum: 0,
+      longestSeconds: 0,
       open: new Map(),
       valueEarned: 0,
       valueAnswered: 0,
@@ -160,9 +163,13 @@ function scoreAnswer(state: TasksState, task: Task, answer: Answer, now: number)
   state.valueAnswered += task.value;
   // `partial` is the share of the task's steps that are correct.
   state.correctShareSum += answer.partial;
-  state.turns += answer.turns;
   state.tokens += answer.tokens;
+  if (answer.cut === undefined) state.complete += 1;
+  if (!isHandedIn(answer)) return;
+  state.handedIn += 1;
+  state.turns += answer.turns;
   state.secondsSum += now - task.arrivedAt;
+  state.longestSeconds = Math.max(state.longestSeconds, now - task.arrivedAt);
 }
 
 /** A result that contradicts the other bound drops it, so that the search follows a crash or a changed setting. */

@@ -1,34 +1,54 @@
+import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { inTime, type Task, UNFINISHED_TASKS } from '../../../../contract/task.ts';
+import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
+import { percent, ratio } from '../../../../math/ratio.ts';
 import { workloadComplexity } from './complexity.ts';
 import type { Values } from './generate.ts';
 import type { TasksState } from './state.ts';
 
-/** Means are over answered tasks, and NaN before the first answer. */
+/** The open tasks that are past their deadline or, without one, have waited far longer than any other took. */
+function listOverdue({ open, longestSeconds, handedIn }: TasksState, { now }: Host): Task[] {
+  const patience = patienceSeconds(longestSeconds, handedIn);
+  return [...open.values()].filter(({ arrivedAt, deadline }) =>
+    deadline < Infinity ? !inTime(now, deadline) : now - arrivedAt > patience,
+  );
+}
+
+const countDue = (state: TasksState, host: Host): number => state.answered + listOverdue(state, host).length;
+
+const valueDue = (state: TasksState, host: Host): number =>
+  listOverdue(state, host).reduce((sum, { value }) => sum + value, state.valueAnswered);
+
+/** Scores are over answered and overdue tasks, and times and costs over those that were handed in. */
 export const metrics: readonly Metric<TasksState, Values>[] = [
   {
     id: 'stepsRight',
     label: 'Steps correct',
     unit: '%',
-    help: 'Mean share of correct steps per finished task. Missing steps count as wrong.',
+    help: 'Mean share of correct steps per finished or overdue task. Missing steps count as wrong.',
     better: 'more',
     primary: true,
-    count: ({ answered }) => answered,
-    read: ({ correctShareSum, answered }) => (100 * correctShareSum) / answered,
+    countsOverdue: true,
+    count: countDue,
+    read: (state, host) => percent(state.correctShareSum, countDue(state, host)),
   },
   {
     id: 'allRight',
     label: 'Task success rate',
     unit: '%',
-    help: 'Share of finished tasks with every step correct and on time.',
+    help: 'Share of finished or overdue tasks with every step correct and on time.',
     better: 'more',
-    count: ({ answered }) => answered,
-    read: ({ solved, answered }) => (100 * solved) / answered,
+    countsOverdue: true,
+    count: countDue,
+    read: (state, host) => percent(state.solved, countDue(state, host)),
   },
   {
     id: 'unnoticed',
     label: 'Undetected failures',
     unit: '%',
     help: 'Share of finished tasks submitted as complete despite a wrong or overlooked step.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     count: ({ answered }) => answered,
     read: ({ undetectedFailures, answered }) => (100 * undetectedFailures) / answered,
@@ -65,28 +85,33 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     label: 'Turns per task',
     unit: '',
     help: 'Mean elapsed time from starting a task to submitting it, in turns.',
+    kind: 'time',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     primary: true,
-    count: ({ answered }) => answered,
-    read: ({ turns, answered }) => turns / answered,
+    count: ({ handedIn }) => handedIn,
+    read: ({ turns, handedIn }) => ratio(turns, handedIn),
   },
   {
     id: 'tokens',
     label: 'Tokens per task',
     unit: '',
-    help: 'Mean tokens spent on a finished task.',
+    help: 'Tokens spent, also on tasks that were given up, divided by the tasks that were handed in.',
+    kind: 'cost',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ tokens, answered }) => tokens / answered,
+    count: ({ handedIn }) => handedIn,
+    read: ({ tokens, handedIn }) => ratio(tokens, handedIn),
   },
   {
     id: 'seconds',
     label: 'Time per task',
     unit: 's',
-    help: 'Mean time from arrival to answer.',
+    help: 'Mean time from a task’s arrival until it is handed in.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
-    count: ({ answered }) => answered,
-    read: ({ secondsSum, answered }) => secondsSum / answered,
+    count: ({ handedIn }) => handedIn,
+    read: ({ secondsSum, handedIn }) => ratio(secondsSum, handedIn),
   },
   {
     id: 'per-tokens',
@@ -104,6 +129,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     label: 'Late tasks',
     unit: '%',
     help: 'Share of finished tasks submitted after the deadline.',
+    leavesOut: UNFINISHED_TASKS,
     better: 'less',
     count: ({ answered }) => answered,
     read: ({ late, answered }) => (100 * late) / answered,
@@ -120,11 +146,27 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     id: 'value-share',
     label: 'Share of value earned',
     unit: '%',
-    help: 'Value earned divided by the value of all finished tasks.',
+    help: 'Value earned divided by the value of all finished or overdue tasks.',
     better: 'more',
-    count: ({ answered }) => answered,
-    weight: ({ valueAnswered }) => valueAnswered,
-    read: ({ valueEarned, valueAnswered }) => (100 * valueEarned) / valueAnswered,
+    countsOverdue: true,
+    count: countDue,
+    weight: valueDue,
+    read: (state, host) => percent(state.valueEarned, valueDue(state, host)),
+  },
+  {
+    id: 'unserved',
+    label: 'Unfinished tasks',
+    unit: '%',
+    help: 'Share of tasks that were given up or cut short, are overdue or have piled up. A wrong answer is finished.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: (state, host, { arrivals }) =>
+      unservedPercent({
+        served: state.complete,
+        failed: state.answered - state.complete + state.refused,
+        open: arrivals === 'one' ? 0 : state.open.size,
+        overdue: listOverdue(state, host).length,
+      }),
   },
   {
     id: 'complexity',

@@ -7,6 +7,9 @@ export interface TasksState {
   pendingArrivals: number;
   refused: number;
   answered: number;
+  /** Those of `answered` that were handed in, and those that were not cut short. */
+  handedIn: number;
+  complete: number;
   /** Correct and on time. */
   solved: number;
   late: number;
@@ -17,9 +20,11 @@ export interface TasksState {
   smallestMissed: number;
   /** Sums over answered tasks. */
   correctShareSum: number;
-  turns: number;
   tokens: number;
+  /** Sums over the tasks that were handed in, and the longest time that one took. */
+  turns: number;
   secondsSum: number;
+  longestSeconds: number;
   /** Tasks offered and not yet answered, by serial number. */
   open: Map<number, Task>;
   /** The total value of solved tasks, and of all answered tasks. */

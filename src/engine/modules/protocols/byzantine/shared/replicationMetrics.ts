@@ -2,6 +2,7 @@
 
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { UNANSWERED_COMMANDS } from '../../../../contract/protocol.ts';
 import { components } from '../../../../math/graphs/components.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { History } from '../../shared/replicatedLog/history.ts';
@@ -41,6 +42,7 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     label: 'Client latency',
     unit: 's',
     help: 'Mean time from a request until the client has f + 1 matching replies.',
+    leavesOut: UNANSWERED_COMMANDS,
     better: 'less',
     primary: true,
     count: ({ clients }) => clients.completed,
@@ -52,6 +54,8 @@ export const replicationMetrics = (messagesHelpSuffix = ''): readonly Metric<Rep
     unit: '',
     better: 'less',
     help: `Protocol and client messages divided by commands executed${messagesHelpSuffix}.`,
+    kind: 'cost',
+    leavesOut: UNANSWERED_COMMANDS,
     count: countRealCommands,
     read(state, host) {
       const messages = Array.from(state.sent).reduce((sum, count) => sum + count, 0);

@@ -50,7 +50,7 @@ export function agreementScaling(_values: unknown, scenario: Scenario): Scaling 
     failsIfStalled: true,
     missing: 'the agents do not all decide',
     // Generals who hear nothing retreat, which is quick and cheap.
-    setback: { label: 'of messages are lost', metric: 'world.dropped', per: 'world.sent', factor: 100 },
+    leavesOut: { metric: 'world.dropped-share', clause: 'of messages are lost' },
   } as const;
   return {
     isExclusive: true,

@@ -1,4 +1,4 @@
-import type { Protocol } from '../../../../contract/protocol.ts';
+import { type Protocol, UNANSWERED_COMMANDS } from '../../../../contract/protocol.ts';
 import { ratio } from '../../../../math/ratio.ts';
 import type { params } from './params.ts';
 import { COORDINATOR, type State } from './state.ts';
@@ -60,6 +60,7 @@ export const metrics: TwoPhaseProtocol['metrics'] = [
     label: 'Commit latency',
     unit: 's',
     help: 'Mean time from a request until the first participant commits.',
+    leavesOut: UNANSWERED_COMMANDS,
     better: 'less',
     primary: true,
     count: ({ committedAnywhere }) => committedAnywhere,

@@ -127,6 +127,7 @@ export const swim = defineProtocol<typeof params, SwimState>({
     state.updateBuffer[agent] = [];
     state.itemBuffer[agent] = [];
     state.health[agent] = 0;
+    state.counts.crashes += 1;
     state.crashedAt[agent] = host.now;
     // For the metrics: the times at which the others react to this crash are not known yet.
     state.pingedAt[agent] = Infinity;

@@ -2,7 +2,7 @@ import type { Verdict } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
-import { readMeanDelay } from '../meanDelay.ts';
+import { missingPercent, readMeanDelay, UNDETECTED_CRASHES, undetectedMetric } from '../meanDelay.ts';
 import { readBeliefs } from './channels.ts';
 import type { Values } from './params.ts';
 import { ALIVE, countRunning, type SwimState } from './state.ts';
@@ -32,6 +32,8 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     unit: 'periods',
     better: 'less',
     help: 'Mean time from a crash to the first ping of the crashed member.',
+    kind: 'time',
+    leavesOut: UNDETECTED_CRASHES,
     sinceStartOnly: true,
     read: ({ counts }, _host, { periodSeconds }) => readMeanDelay(counts.firstPingTime) / periodSeconds,
   },
@@ -41,6 +43,7 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     unit: 's',
     better: 'less',
     help: 'Mean time from a crash until the first member suspects it or declares it dead.',
+    leavesOut: UNDETECTED_CRASHES,
     sinceStartOnly: true,
     read: ({ counts }) => readMeanDelay(counts.detectionTime),
   },
@@ -49,9 +52,21 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     label: 'Dissemination time',
     unit: 's',
     help: 'Mean time from a crash until all running members have marked it dead.',
+    leavesOut: { metric: 'unannounced', clause: 'of crashes never become known to all' },
     better: 'less',
     sinceStartOnly: true,
     read: ({ counts }) => readMeanDelay(counts.disseminationTime),
+  },
+  { ...undetectedMetric, read: ({ counts }) => missingPercent(counts.detectionTime, counts.crashes) },
+  {
+    id: 'unannounced',
+    label: 'Crashes not known to all',
+    short: 'Not known to all',
+    unit: '%',
+    help: 'Percentage of crashes that some running member has not marked dead.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: ({ counts }) => missingPercent(counts.disseminationTime, counts.crashes),
   },
   {
     id: 'failed-probes',

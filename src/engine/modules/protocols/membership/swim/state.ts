@@ -103,6 +103,7 @@ export interface SwimCounts {
   falseSuspicions: number;
   falseDeaths: number;
   refutations: number;
+  crashes: number;
   /**
    * Times from a crash to the member's first ping, to its detection, and until all running agents mark it
    * dead.
@@ -162,6 +163,7 @@ export function* createSwimState(host: Host, values: Values): Resumable<SwimStat
       falseSuspicions: 0,
       falseDeaths: 0,
       refutations: 0,
+      crashes: 0,
       firstPingTime: createMeanDelay(),
       detectionTime: createMeanDelay(),
       disseminationTime: createMeanDelay(),

@@ -66,6 +66,7 @@ export const metrics: QuorumProtocol['metrics'] = [
     label: 'Stale reads',
     unit: '%',
     help: 'Percentage of reads that missed the latest acknowledged write.',
+    leavesOut: { metric: 'unserved', clause: 'of operations time out' },
     better: 'less',
     primary: true,
     count: ({ reads }) => reads,
@@ -85,6 +86,15 @@ export const metrics: QuorumProtocol['metrics'] = [
     help: 'Reads and writes that did not finish in time.',
     better: 'less',
     read: ({ timeouts }) => timeouts,
+  },
+  {
+    id: 'unserved',
+    label: 'Timeout rate',
+    unit: '%',
+    help: 'Percentage of the client’s rounds whose write or read did not finish in time.',
+    better: 'less',
+    count: ({ reads, timeouts }) => reads + timeouts,
+    read: ({ reads, timeouts }) => percent(timeouts, reads + timeouts),
   },
   {
     id: 'overlap',

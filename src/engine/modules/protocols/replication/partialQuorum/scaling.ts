@@ -25,7 +25,6 @@ export const scaling = (values: Values): Scaling => ({
       metric: 'protocol.stale',
       until: MEASURED_READS * values.periodSeconds,
       missing: 'no read finishes',
-      setback: { label: 'of operations time out', metric: 'protocol.given-up', factor: 100 / MEASURED_READS },
       laws: [],
       mechanisms: [
         {

@@ -1,0 +1,40 @@
+/**
+ * When work that is still open counts as not served. Some work is under way in every healthy run, so it counts only
+ * once it has waited far longer than served work did, or has piled up.
+ */
+import { percent } from './ratio.ts';
+
+/**
+ * How long open work may wait, given the longest time that any of the `served` pieces took. The longest of a few says
+ * little, so the margin starts wide and narrows to a factor of 3. It is infinite until something is served.
+ */
+export const patienceSeconds = (longestSeconds: number, served: number): number =>
+  served === 0 ? Infinity : longestSeconds * (3 + 15 / served);
+
+/** The number of pieces that arrived before `time`. They must be in the order of their arrival. */
+export function countArrivedBefore(open: Iterable<{ arrivedAt: number }>, time: number): number {
+  let count = 0;
+  for (const { arrivedAt } of open) {
+    if (arrivedAt >= time) break;
+    count += 1;
+  }
+  return count;
+}
+
+/** A queue that keeps up is rarely longer than twice the square root of its arrivals, while a backlog grows with them. */
+export const isBacklog = (open: number, arrived: number): boolean => open * open > 4 * arrived;
+
+interface Work {
+  served: number;
+  failed?: number;
+  /** Open work that could be a backlog. A closed loop has none, since its users wait their turn. */
+  open?: number;
+  /** Those of the open pieces that have waited too long. */
+  overdue?: number;
+}
+
+/** The percentage of work that has failed, is overdue or has piled up. NaN until any has an outcome. */
+export function unservedPercent({ served, failed = 0, open = 0, overdue = 0 }: Work): number {
+  const unserved = failed + (isBacklog(open, served + failed + open) ? open : overdue);
+  return percent(unserved, served + unserved);
+}
