@@ -11,12 +11,20 @@ import { percent } from './ratio.ts';
 export const patienceSeconds = (longestSeconds: number, served: number): number =>
   served === 0 ? Infinity : longestSeconds * (3 + 15 / served);
 
-/** The number of pieces that arrived before `time`. They must be in the order of their arrival. */
-export function countArrivedBefore(open: Iterable<{ arrivedAt: number }>, time: number): number {
+/**
+ * The pieces that have waited longer than `patience`, of those in `open`, which is in the order of arrival. In a closed
+ * loop, a piece that is stuck keeps back those that would have followed it, one every `cycleSeconds`. They count too.
+ */
+export function countStuck(
+  open: Iterable<{ arrivedAt: number }>,
+  now: number,
+  patience: number,
+  cycleSeconds = Infinity,
+): number {
   let count = 0;
   for (const { arrivedAt } of open) {
-    if (arrivedAt >= time) break;
-    count += 1;
+    if (now - arrivedAt <= patience) break;
+    count += cycleSeconds > 0 ? Math.max(1, Math.floor((now - arrivedAt) / cycleSeconds)) : 1;
   }
   return count;
 }

@@ -1,8 +1,9 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { UNFINISHED_TASKS } from '../../../../contract/task.ts';
-import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
+import { countStuck, patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
+import type { Values } from './params.ts';
 
 /** Sums over finished tasks. */
 export interface Totals {
@@ -22,18 +23,22 @@ export interface Totals {
   arrivedAt: number;
 }
 
-/** 1 if the open task has waited far longer than any other took, and otherwise 0. */
-const countOverdue = ({ arrivedAt, longestSeconds, handedIn }: Totals, { now }: Host): number =>
-  Number(now - arrivedAt > patienceSeconds(longestSeconds, handedIn));
+/** The open task if it is stuck, with those that it keeps back. */
+function countOverdue(totals: Totals, { now }: Host, { limit }: Values): number {
+  const { longestSeconds, seconds, handedIn, answered } = totals;
+  const stuck = countStuck([totals], now, patienceSeconds(longestSeconds, handedIn), ratio(seconds, handedIn));
+  return limit > answered ? Math.min(stuck, limit - answered) : stuck;
+}
 
-const countDue = (totals: Totals, host: Host): number => totals.answered + countOverdue(totals, host);
+const countDue = (totals: Totals, host: Host, values: Values): number =>
+  totals.answered + countOverdue(totals, host, values);
 
 /** A share of the answered and overdue tasks. */
 const share = (part: (totals: Totals, due: number) => number) => ({
   countsOverdue: true,
   count: countDue,
-  read(totals: Totals, host: Host) {
-    const due = countDue(totals, host);
+  read(totals: Totals, host: Host, values: Values) {
+    const due = countDue(totals, host, values);
     return percent(part(totals, due), due);
   },
 });
@@ -47,7 +52,7 @@ const perTask = (kind: 'time' | 'cost', total: 'cost' | 'calls' | 'seconds') => 
 });
 
 /** Means are NaN before the first answer. */
-export const metrics: readonly Metric<Totals>[] = [
+export const metrics: readonly Metric<Totals, Values>[] = [
   {
     id: 'success',
     label: 'Task success rate',
@@ -121,11 +126,11 @@ export const metrics: readonly Metric<Totals>[] = [
     help: 'Share of tasks that were given up or are overdue. A wrong answer is finished.',
     better: 'less',
     sinceStartOnly: true,
-    read: (totals, host) =>
+    read: (totals, host, values) =>
       unservedPercent({
         served: totals.handedIn,
         failed: totals.answered - totals.handedIn,
-        overdue: countOverdue(totals, host),
+        overdue: countOverdue(totals, host, values),
       }),
   },
 ];

@@ -8,7 +8,7 @@ import { type Task, UNSERVED_REQUESTS } from '../../../../contract/task.ts';
 import type { TimeQueue } from '../../../../math/timeQueue.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import {
-  countArrivedBefore,
+  countStuck,
   isBacklog,
   patienceSeconds,
   unservedPercent,
@@ -266,24 +266,21 @@ function recoveredPercent(state: RequestState, host: Host, values: Values): numb
   return share >= 0.5 ? 100 : 0;
 }
 
-/** The open requests that have waited far longer than any successful one took. */
-export const countStuck = ({ open, longestSeconds, succeeded }: RequestState, { now }: Host): number =>
-  countArrivedBefore(open.values(), now - patienceSeconds(longestSeconds, succeeded));
-
-/** The open requests that are past their deadline. Without one, those that are stuck or in a backlog. */
-function countOverdue(state: RequestState, host: Host, { arrivals, deadlineSeconds }: Values): number {
-  const { open, offered, succeeded, longestUnqueuedSeconds } = state;
-  if (deadlineSeconds > 0) {
-    let overdue = 0;
-    for (const { deadline } of open.values()) if (host.now > deadline) overdue += 1;
-    return overdue;
+/** The requests that are past their deadline or, without one, in a backlog or stuck. */
+function countOverdue(state: RequestState, { now }: Host, values: Values): number {
+  const { open, offered, succeeded } = state;
+  const patience = patienceSeconds(state.longestSeconds, succeeded);
+  let late = 0;
+  if (values.deadlineSeconds > 0) for (const { deadline } of open.values()) if (now > deadline) late += 1;
+  if (values.arrivals === 'closed') {
+    const cycleSeconds = values.thinkSeconds + ratio(state.sojournSeconds, succeeded);
+    const stuck = countStuck(open.values(), now, Math.max(patience, values.deadlineSeconds), cycleSeconds);
+    return Math.max(late, values.limit > 0 ? Math.min(stuck, values.limit - state.answered) : stuck);
   }
+  if (values.deadlineSeconds > 0) return late;
   // In a growing queue, the latest responses have waited as long as the open requests, so none of these looks stuck.
-  const queued = countArrivedBefore(
-    open.values(),
-    host.now - patienceSeconds(longestUnqueuedSeconds, succeeded),
-  );
-  return arrivals !== 'closed' && isBacklog(queued, offered) ? queued : countStuck(state, host);
+  const queued = countStuck(open.values(), now, patienceSeconds(state.longestUnqueuedSeconds, succeeded));
+  return isBacklog(queued, offered) ? queued : countStuck(open.values(), now, patience);
 }
 
 /** The requests that have been answered or refused, or are overdue. */

@@ -1,24 +1,28 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
-import { inTime, type Task, UNFINISHED_TASKS } from '../../../../contract/task.ts';
-import { patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
+import { inTime, UNFINISHED_TASKS } from '../../../../contract/task.ts';
+import { countStuck, patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
 import { workloadComplexity } from './complexity.ts';
 import type { Values } from './generate.ts';
 import type { TasksState } from './state.ts';
 
-/** The open tasks that are past their deadline or, without one, have waited far longer than any other took. */
-function listOverdue({ open, longestSeconds, handedIn }: TasksState, { now }: Host): Task[] {
-  const patience = patienceSeconds(longestSeconds, handedIn);
-  return [...open.values()].filter(({ arrivedAt, deadline }) =>
-    deadline < Infinity ? !inTime(now, deadline) : now - arrivedAt > patience,
-  );
+/** The tasks that are past their deadline or, without one, stuck. */
+function countOverdue(state: TasksState, { now }: Host, { arrivals, deadlineSeconds, limit }: Values): number {
+  const { open, handedIn } = state;
+  if (deadlineSeconds > 0) return [...open.values()].filter(({ deadline }) => !inTime(now, deadline)).length;
+  const patience = patienceSeconds(state.longestSeconds, handedIn);
+  if (arrivals !== 'one') return countStuck(open.values(), now, patience);
+  const stuck = countStuck(open.values(), now, patience, ratio(state.secondsSum, handedIn));
+  return limit > 0 ? Math.min(stuck, Math.max(open.size, limit - state.answered)) : stuck;
 }
 
-const countDue = (state: TasksState, host: Host): number => state.answered + listOverdue(state, host).length;
+const countDue = (state: TasksState, host: Host, values: Values): number =>
+  state.answered + countOverdue(state, host, values);
 
-const valueDue = (state: TasksState, host: Host): number =>
-  listOverdue(state, host).reduce((sum, { value }) => sum + value, state.valueAnswered);
+/** An overdue task counts with the average value, which is 1. */
+const valueDue = (state: TasksState, host: Host, values: Values): number =>
+  state.valueAnswered + countOverdue(state, host, values);
 
 /** Scores are over answered and overdue tasks, and times and costs over those that were handed in. */
 export const metrics: readonly Metric<TasksState, Values>[] = [
@@ -31,7 +35,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     primary: true,
     countsOverdue: true,
     count: countDue,
-    read: (state, host) => percent(state.correctShareSum, countDue(state, host)),
+    read: (state, host, values) => percent(state.correctShareSum, countDue(state, host, values)),
   },
   {
     id: 'allRight',
@@ -41,7 +45,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     better: 'more',
     countsOverdue: true,
     count: countDue,
-    read: (state, host) => percent(state.solved, countDue(state, host)),
+    read: (state, host, values) => percent(state.solved, countDue(state, host, values)),
   },
   {
     id: 'unnoticed',
@@ -151,7 +155,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     countsOverdue: true,
     count: countDue,
     weight: valueDue,
-    read: (state, host) => percent(state.valueEarned, valueDue(state, host)),
+    read: (state, host, values) => percent(state.valueEarned, valueDue(state, host, values)),
   },
   {
     id: 'unserved',
@@ -160,12 +164,12 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     help: 'Share of tasks that were given up or cut short, are overdue or have piled up. A wrong answer is finished.',
     better: 'less',
     sinceStartOnly: true,
-    read: (state, host, { arrivals }) =>
+    read: (state, host, values) =>
       unservedPercent({
         served: state.complete,
         failed: state.answered - state.complete + state.refused,
-        open: arrivals === 'one' ? 0 : state.open.size,
-        overdue: listOverdue(state, host).length,
+        open: values.arrivals === 'one' ? 0 : state.open.size,
+        overdue: countOverdue(state, host, values),
       }),
   },
   {
