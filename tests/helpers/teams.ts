@@ -6,6 +6,7 @@ import type { Command } from '../../src/engine/contract/command.ts';
 import { metricValues, verdictOf } from '../../src/engine/kernel/outcome.ts';
 import { architectures } from '../../src/engine/modules/architectures/index.ts';
 import type { World } from '../../src/engine/kernel/world.ts';
+import type { TasksState } from '../../src/engine/modules/environments/workloads/tasks/state.ts';
 
 /** Every team architecture, including any added later. Service architectures have no token budget. */
 export const TEAM_DESIGNS = [...architectures.values()]
@@ -43,4 +44,10 @@ export function runToEnd(world: World): Record<FullName, number> {
   world.advance(1e6, 2e6, () => verdictOf(world).state !== 'running');
   expect(verdictOf(world).state).toBe('done');
   return metricValues(world);
+}
+
+/** The mean tokens of all answered tasks. Unlike the metric, it has a value even if all were given up. */
+export function tokensPerAnswer(world: World): number {
+  const { tokens, answered } = world.layer('environment')!.state as TasksState;
+  return tokens / answered;
 }

@@ -42,7 +42,7 @@ export const industryExamples: Example[] = defineExamples([
         const change = (wait: string): string => `${triaged.text(wait)} instead of ${inOrder.text(wait)}`;
         if (inOrder.value('environment.wait-2') === 0)
           return 'Nobody: emergencies are seen at once even without triage.';
-        // Waits count only those who were seen, which flatters a department that leaves mild cases in the queue.
+        // Those who are left in the queue count only with their wait so far.
         const queued = triaged.value('environment.waiting');
         if (queued > BACKLOG_HOURS * numberOf(triaged, 'environment.perHour'))
           return `Emergencies wait ${change('environment.wait-2')}, while milder cases pile up: ${Math.round(queued)} are left unseen.`;

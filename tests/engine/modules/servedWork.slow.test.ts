@@ -104,7 +104,8 @@ describe('a service', () => {
 describe('a team', () => {
   it('fails the tasks that wait for an orchestrator that hangs', () => {
     const values = measure({ ...team(), faults: hungLead }, 1000);
-    for (const id of ['allRight', 'stepsRight', 'value-share']) expectNear(values[`environment.${id}`], 8, 1.5);
+    for (const id of ['allRight', 'stepsRight', 'value-share'])
+      expectNear(values[`environment.${id}`], 8, 1.5);
     expectNear(values['environment.unserved'], 92, 1);
   });
 

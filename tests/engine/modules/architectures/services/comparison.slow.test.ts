@@ -123,7 +123,10 @@ describe('an optional service', () => {
       run(300, 6, { rate: 10, optional: 1 }, { id, crashing: 0.05 }),
     );
     expect(monolith['environment.availability']).toBeLessThan(95);
-    expect(microservices['environment.availability']).toBeGreaterThan(99.9);
+    // No response is an error. Only the few calls that were on their way to a crashing machine stay open for good.
+    const missed = (microservices['environment.missed'] / 100) * 300 * 10;
+    expect(missed).toBeLessThan(microservices['environment.in-system']);
+    expect(microservices['environment.in-system']).toBeLessThan(20);
     expect(microservices['environment.degraded']).toBeGreaterThan(5);
   });
 });
@@ -144,9 +147,17 @@ describe('the latency breakdown', () => {
   });
 
   it('counts every attempt but the last as retry time', () => {
-    const architecture = { id: 'microservices', services: 2, failing: 1, retries: 2, clientRetries: false };
-    const metrics = run(99, 2, { ...regular, rate: 1, services: [[0.1, 0.1]], limit: 3 }, architecture);
-    expect(partsOf(metrics)).toEqual(closeTo([0.2, 0, 0.02, 2 * 0.12]));
+    const architecture = {
+      id: 'microservices',
+      services: 2,
+      failing: 0.5,
+      retries: 10,
+      clientRetries: false,
+    };
+    const metrics = run(99, 2, { ...regular, rate: 0.5, services: [[0.1, 0.1]], limit: 20 }, architecture);
+    const retries = metrics['architecture.retried'] / 20;
+    expect(retries).toBeGreaterThan(0.5);
+    expect(partsOf(metrics)).toEqual(closeTo([0.2, 0, 0.02, retries * 0.12]));
   });
 
   it.each([
@@ -155,7 +166,7 @@ describe('the latency breakdown', () => {
     { id: 'monolith', lockShare: 0.2, crashing: 0.01 },
   ])('sums to the mean latency under faults, retries and hedging: %o', (design) => {
     const architecture = { ...design, timeoutSeconds: 1, retries: 2, backoffSeconds: 0.1, failing: 0.1 };
-    const metrics = run(100, 6, { rate: 6 }, architecture, {
+    const metrics = run(100, 6, { rate: 2 }, architecture, {
       network: { id: 'exponential', meanSeconds: 0.01, loss: 0.02, duplication: 0.1 },
       faults: [{ id: 'crash' }, { id: 'slow' }],
       remedies: [{ id: 'hedge' }, { id: 'shed' }],

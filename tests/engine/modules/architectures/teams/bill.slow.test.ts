@@ -7,7 +7,7 @@ import type { PlotScene } from '../../../../../src/engine/contract/scene.ts';
 import { architectures } from '../../../../../src/engine/modules/architectures/index.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { readScenes } from '../../../../../src/engine/session/scenes.ts';
-import { openTeam, runToEnd, TEAM_DESIGNS } from '../../../../helpers/teams.ts';
+import { openTeam, runToEnd, TEAM_DESIGNS, tokensPerAnswer } from '../../../../helpers/teams.ts';
 import { lookAtAgent, openSession, scenarioOf } from '../../../inside/helpers.ts';
 
 const [REPEATED, LENGTH] = ['architecture.repeated', 'environment.steps'];
@@ -86,13 +86,12 @@ it('subagent-cost stops drawing the calls of a subagent that crashes', () => {
 });
 
 describe.each(TEAM_DESIGNS)('%s', (id) => {
-  const run = (architecture: object, environment = {}) =>
-    runToEnd(
-      openTeam(id, {
-        environment: { limit: 3, steps: 20, shape: 'apart', ...environment },
-        architecture: { budget: 100_000, tries: 'once', ...architecture },
-      }),
-    );
+  const open = (architecture: object, environment = {}) =>
+    openTeam(id, {
+      environment: { limit: 3, steps: 20, shape: 'apart', ...environment },
+      architecture: { budget: 100_000, tries: 'once', ...architecture },
+    });
+  const run = (architecture: object, environment = {}) => runToEnd(open(architecture, environment));
   const extras = { compactAfter: 2, ...('repeated' in architectures.get(id)!.params && { repeated: 0.5 }) };
 
   it('prices every token once', () => {
@@ -109,11 +108,12 @@ describe.each(TEAM_DESIGNS)('%s', (id) => {
   it.each(Object.entries(extras))('makes extra turns with %s, within its limits', (key, value) => {
     const turns = (architecture: object) => run(architecture)['architecture.timeUnderstanding'];
     expect(turns({ [key]: value })).toBeGreaterThan(turns({}));
-    for (const budget of [10, 20, 40])
-      expect(run({ [key]: value, budget }, { limit: 1 })['environment.tokens']).toBeLessThanOrEqual(
-        1000 * budget,
-      );
-    expect(run({ [key]: value }, { deadlineSeconds: 8 })['environment.seconds']).toBeLessThanOrEqual(8);
+    for (const budget of [10, 20, 40]) {
+      const world = open({ [key]: value, budget }, { limit: 1 });
+      runToEnd(world);
+      expect(tokensPerAnswer(world)).toBeLessThanOrEqual(1000 * budget);
+    }
+    expect(run({ [key]: value }, { deadlineSeconds: 8 })['environment.late']).toBe(0);
   });
 });
 

@@ -1,6 +1,6 @@
 import type { FullName } from '../../../../../src/engine/contract/metric.ts';
 import { describe, expect, it } from 'vitest';
-import { TEAM_DESIGNS } from '../../../../helpers/teams.ts';
+import { runToEnd, TEAM_DESIGNS, tokensPerAnswer } from '../../../../helpers/teams.ts';
 import { metricValues, verdictOf } from '../../../../../src/engine/kernel/outcome.ts';
 import { Recorder } from '../../../../../src/engine/kernel/recording/recorder.ts';
 import { record, openWorld, partsOf } from '../../../../../src/engine/open.ts';
@@ -102,17 +102,11 @@ describe('team rules', () => {
     for (const agents of [1, 2, 7, 40])
       for (const budget of [1, 2, 9, 30, 80])
         for (const tests of [true, false]) {
-          const {
-            'environment.tokens': tokens,
-            'environment.turns': turns,
-            'environment.stepsRight': stepsRight,
-          } = run(id, {
-            agents,
-            environment: { limit: 5, parallelShare: 0.5, deadlineSeconds: 9 },
-            architecture: { budget, tests },
-          });
-          expect(tokens).toBeLessThanOrEqual(budget * 1000);
-          expect(turns).toBeLessThanOrEqual(9 + 1e-6);
+          const environment = { limit: 5, parallelShare: 0.5, deadlineSeconds: 9 };
+          const world = openWorld(scenario(id, { agents, environment, architecture: { budget, tests } }));
+          const { 'environment.late': late, 'environment.stepsRight': stepsRight } = runToEnd(world);
+          expect(tokensPerAnswer(world)).toBeLessThanOrEqual(budget * 1000);
+          expect(late).toBe(0);
           // A budget well above the cost of reading the task yields some correct steps.
           if (budget * 1000 > 600 * agents + 2000 && agents < 40) expect(stepsRight).toBeGreaterThan(0);
         }

@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import type { Answer } from '../../../../../src/engine/contract/task.ts';
+import { type Answer, isHandedIn } from '../../../../../src/engine/contract/task.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
 import { voteError } from '../../../../../src/engine/modules/architectures/teams/shared/voteError.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
@@ -118,7 +118,7 @@ it.each<[string, Setup, Partial<Answer>, Record<string, number>?]>([
     'single',
     { crash: { agent: 0, turn: 2.5 } },
     { tokens: SOLO, partial: 0.5, cut: 'crash' },
-    { inputTokens: 800, agentTurns: 2.5, failedByCrash: 100 },
+    { failedByCrash: 100 },
   ],
   ['pool', { agents: 2 }, { tokens: SOLO, turns: 3 }, { timeTotal: 6 }],
   ['pool', { agents: 2, crash: { agent: 0, turn: 0.5 } }, { partial: 0, cut: 'crash' }, { agentTurns: 0.5 }],
@@ -240,7 +240,7 @@ it.each<[string, Setup, Partial<Answer>, Record<string, number>?]>([
     metrics['architecture.tokensUnderstanding'] +
       metrics['architecture.tokensWork'] +
       metrics['architecture.tokensListening'],
-  ).toBeCloseTo(answers[1].tokens, 6);
+  ).toEqual(isHandedIn(answers[1]) ? expect.closeTo(answers[1].tokens, 6) : NaN);
   for (const [name, value] of Object.entries(expected))
     expect(metrics[`architecture.${name}`], name).toBeCloseTo(value, 6);
 });

@@ -71,11 +71,11 @@ describe('a department that is too slow to see any patient', () => {
       { architecture: { id: 'decentralized', budget: 10_000, turnSeconds: 1000 } },
     );
 
-  it('has no share of patients seen within target', () => {
+  it('sees none within target', () => {
     const { state, metric } = runStalled();
     expect(state.seen.reduce((sum, count) => sum + count, 0)).toBe(0);
     expect(state.deaths).toBeGreaterThan(2);
-    expect(metric('in-time')).toBeNaN();
+    expect(metric('in-time')).toBe(0);
   });
 
   it('counts a patient who deteriorates repeatedly only once', () => {

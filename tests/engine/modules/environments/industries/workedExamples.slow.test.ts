@@ -143,7 +143,16 @@ it.each<Example>([
   ],
   [
     { worseMinutes: [[8, 12]] },
-    { worsened: 200 / 3, lost: 1, 'wait-2': 7.5, helped: 200 / 3, busy: 50, waiting: 0 },
+    // The third patient dies after 20 min.
+    {
+      worsened: 200 / 3,
+      lost: 1,
+      'wait-2': (0 + 15 + 20) / 3,
+      'unseen-2': 100 / 3,
+      helped: 200 / 3,
+      busy: 50,
+      waiting: 0,
+    },
   ],
   [
     { limit: 1, commands: outage(15 * 60, 18 * 60) },

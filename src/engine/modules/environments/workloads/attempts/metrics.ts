@@ -26,7 +26,12 @@ export interface Totals {
 /** The open task if it is stuck, with those that it keeps back. */
 function countOverdue(totals: Totals, { now }: Host, { limit }: Values): number {
   const { longestSeconds, seconds, handedIn, answered } = totals;
-  const stuck = countStuck([totals], now, patienceSeconds(longestSeconds, handedIn), ratio(seconds, handedIn));
+  const stuck = countStuck(
+    [totals],
+    now,
+    patienceSeconds(longestSeconds, handedIn),
+    ratio(seconds, handedIn),
+  );
   return limit > answered ? Math.min(stuck, limit - answered) : stuck;
 }
 

@@ -7,12 +7,7 @@ import type { Host } from '../../../../contract/host.ts';
 import { type Task, UNSERVED_REQUESTS } from '../../../../contract/task.ts';
 import type { TimeQueue } from '../../../../math/timeQueue.ts';
 import { percent, ratio } from '../../../../math/ratio.ts';
-import {
-  countStuck,
-  isBacklog,
-  patienceSeconds,
-  unservedPercent,
-} from '../../../../math/openWork.ts';
+import { countStuck, isBacklog, patienceSeconds, unservedPercent } from '../../../../math/openWork.ts';
 import { totalArrivalRate, type Values } from './params.ts';
 import { binSeconds, type Histogram, percentile } from './percentiles.ts';
 

@@ -8,7 +8,11 @@ import type { Values } from './generate.ts';
 import type { TasksState } from './state.ts';
 
 /** The tasks that are past their deadline or, without one, stuck. */
-function countOverdue(state: TasksState, { now }: Host, { arrivals, deadlineSeconds, limit }: Values): number {
+function countOverdue(
+  state: TasksState,
+  { now }: Host,
+  { arrivals, deadlineSeconds, limit }: Values,
+): number {
   const { open, handedIn } = state;
   if (deadlineSeconds > 0) return [...open.values()].filter(({ deadline }) => !inTime(now, deadline)).length;
   const patience = patienceSeconds(state.longestSeconds, handedIn);
