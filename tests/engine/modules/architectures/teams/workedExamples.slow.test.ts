@@ -121,7 +121,7 @@ it.each<[string, Setup, Partial<Answer>, Record<string, number>?]>([
     { failedByCrash: 100 },
   ],
   ['pool', { agents: 2 }, { tokens: SOLO, turns: 3 }, { timeTotal: 6 }],
-  ['pool', { agents: 2, crash: { agent: 0, turn: 0.5 } }, { partial: 0, cut: 'crash' }, { agentTurns: 0.5 }],
+  ['pool', { agents: 2, crash: { agent: 0, turn: 0.5 } }, { partial: 0, cut: 'crash', turns: 0.5 }],
   [
     'centralized',
     { agents: 3 },
