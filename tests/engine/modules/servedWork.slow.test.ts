@@ -2,7 +2,6 @@
 import { describe, expect, it } from 'vitest';
 import { catalog } from '../../../src/engine/catalog.ts';
 import type { Metric } from '../../../src/engine/contract/metric.ts';
-import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { metricValues, verdictOf } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 
@@ -14,7 +13,7 @@ const base = {
   network: { id: 'constant', meanSeconds: 0.01 },
   protocol: { id: 'flooding' },
 };
-const open = (scenario: object) => openWorld({ ...base, ...scenario } as Scenario);
+const open = (scenario: object) => openWorld({ ...base, ...scenario });
 
 function measure(scenario: object, seconds: number) {
   const world = open(scenario);
