@@ -46,6 +46,8 @@ export interface Branch {
   p?: number;
   /** How often one run may take it. Every cycle needs such a branch. */
   atMost?: number;
+  /** It is taken if, and only if, a check has rejected something. It has no `p`. */
+  ifRejected?: boolean;
   /** The text on its arrow. It has no effect on a run. */
   label?: string;
 }
@@ -84,7 +86,32 @@ export const assumableFields = [
 ] as const;
 export type AssumableField = (typeof assumableFields)[number];
 
+export const models = ['cheap', 'strong'] as const;
+export type Model = (typeof models)[number];
+
+/** A probability, for both models or by model. One that is given for only one model serves both. */
+export type Rate = number | Readonly<Partial<Record<Model, number>>>;
+
+export interface Check {
+  /** The probability of rejecting a wrong part. */
+  catches: Rate;
+  /** The probability of rejecting a right part, or any part of a right job that copies have divided. */
+  falseRejections: Rate;
+}
+
+/** Copies have a task each, divide one job, vote on it, or offer a check alternatives to choose from. */
+export const works = ['each', 'total', 'vote', 'best'] as const;
+export type Work = (typeof works)[number];
+
 export interface WorkflowNode {
+  /** The probability of a right result from right inputs. With `work` "total", that of all copies together. */
+  accuracy?: Rate;
+  /** It judges the result that it is given. A node with neither this nor an accuracy passes that result on. */
+  check?: Check;
+  /** Default: "each". */
+  work?: Work;
+  /** Default: "cheap". The strong model multiplies the node's price and time. */
+  model?: Model;
   /** Calls made side by side on each visit. Default: 1. */
   copies?: number | 'width';
   /** Tokens per call. */

@@ -15,6 +15,11 @@ export const copyStyles = {
   early: { label: 'Waiting for the slowest', colour: 'grey', pale: true },
   queued: { label: 'Queued', colour: 'grey' },
   rejected: { label: 'Backing off after a 429', colour: 'wrong', glyph: '↻' },
+  right: { label: 'Right', colour: 'blue' },
+  wrong: { label: 'Wrong', colour: 'wrong' },
+  checked: { label: 'Checked', colour: 'ink' },
+  caught: { label: 'Caught and redone', colour: 'wrong', pale: true, glyph: '↻' },
+  doubted: { label: 'Right, but redone', colour: 'grey', pale: true, glyph: '↻' },
   failed: { label: 'Failed', colour: 'wrong', glyph: '×' },
   retryWait: { label: 'Waiting to retry', colour: 'wrong', pale: true },
 } as const;
@@ -25,6 +30,12 @@ export interface PicturedCopy {
   /** The share at which its latest attempt ended, or which it has reached. */
   progress?: number;
   isCritical?: boolean;
+  /** Once it is done, if its node has an accuracy. */
+  result?: 'right' | 'wrong';
+  /** Its earlier results in this run, which a check has sent back. */
+  redone?: readonly ('caught' | 'doubted')[];
+  /** Once it is done, if its node has a check: how many parts it rejected. */
+  rejects?: number;
   /** The share that it waited at the provider's limit. */
   waitShare?: number;
   /** Once it is done: the share that it has since waited for slower copies, and the time that it took. */
@@ -34,6 +45,8 @@ export interface PicturedCopy {
 
 export interface PicturedNode {
   name: string;
+  /** The name of its model, if the workflow tells two apart. */
+  model?: string;
   /** Of its latest visit. */
   copies: readonly PicturedCopy[];
   /** The mean time until its first, second, … copy finishes. If given, `copies` are in finishing order too. */
@@ -80,6 +93,6 @@ export interface WorkflowPicture {
   edges: readonly PicturedEdge[];
   /** Present if it has a limit, or is a shared server. */
   provider?: ProviderLoad;
-  /** The workflow as JSON, for the node editor. */
+  /** The workflow as JSON. The layout is computed again when it changes. */
   source: string;
 }

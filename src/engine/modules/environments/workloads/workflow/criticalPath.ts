@@ -48,23 +48,17 @@ function sumSpansByCall({ calls, spans }: Run): { ownSeconds: number[]; slowdown
 }
 
 /**
- * Adds the causes one at a time: a part is how much the slowest copy of a visit grows once that cause is
+ * For a run that has not failed. Adds the causes one at a time: a part is how much the slowest copy of a visit grows once that cause is
  * included. Following only the copy that finished last would count the spread of call times as queueing
  * whenever there is a queue.
  */
 export function splitTime(run: Run): TimeParts {
-  const { visits, calls, readyAt, endedAt, failure } = run;
+  const { visits, calls, readyAt, endedAt } = run;
   const parts = noTime();
   const { ownSeconds, slowdowns } = sumSpansByCall(run);
   // The start makes no calls, and is skipped.
   for (const visit of criticalPath(run, run.lastVisit).slice(1)) {
     const { firstCall, copies, repeat } = visits[visit];
-    if (failure && visit === run.lastVisit) {
-      // This visit never ended. The failed call spent its time on retries, and the rest waiting at the limits.
-      parts.retries += ownSeconds[failure.call];
-      parts.queueing += dropRounding(run.seconds - readyAt[visit] - ownSeconds[failure.call], run);
-      break;
-    }
     let [sum, slowest, withRetries, withSharing] = [0, 0, 0, 0];
     for (let call = firstCall; call < firstCall + copies; call++) {
       sum += calls[call].seconds;

@@ -5,6 +5,7 @@
  * A run walks through the workflow's graph. At each node it starts one model call for each of the node's
  * parallel copies, waits for all of them, and then takes one of the node's branches at random.
  */
+import { hasRate, modelOf } from '../../../../contract/workflowRates.ts';
 import { evaluateLaw, variationOf } from './laws.ts';
 import type { Settings } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode } from './plan.ts';
@@ -29,6 +30,7 @@ interface Recursion {
 }
 
 export function expectedSeconds({ nodes }: Plan, settings: Settings): number {
+  if (nodes.some(({ written }) => hasRate(written))) return Number.NaN;
   if (runsNodesInParallel(nodes) || hasSharedLimits(settings)) return Number.NaN;
   const boundedBranches = nodes.flatMap(({ branches }) => branches).filter(({ atMost }) => atMost < Infinity);
   const stateCount = boundedBranches.reduce((states, { atMost }) => states * (atMost + 1), nodes.length);
@@ -75,7 +77,8 @@ function nodeSeconds(node: PlannedNode, settings: Settings): number {
   const callsAtOnce = isLimited ? Math.min(concurrency, calls) : calls;
   if (callsAtOnce < calls && whenFull === 'reject') return Number.NaN;
 
-  const mean = callSeconds(node, settings);
+  const slowness = modelOf(node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
+  const mean = slowness * callSeconds(node, settings);
   // The standard deviation of a call's time, divided by its mean.
   const variation = variationOf(node.seconds, settings.variation);
   if (variation === 0 || callsAtOnce === 1) return Math.ceil(calls / callsAtOnce) * mean;

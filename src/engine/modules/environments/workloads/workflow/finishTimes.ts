@@ -17,6 +17,8 @@ export function recordFinishTimes(times: FinishTimes, run: Run): void {
     const ends = callEnds.slice(firstCall, firstCall + copies);
     if (copies < 2 || ends.some((end) => end > run.seconds)) continue;
     const { visits, sums } = times.get(node) ?? { visits: 0, sums: ends.map(() => 0) };
+    // Rework runs only some of the copies.
+    if (copies !== sums.length) continue;
     times.set(node, {
       visits: visits + 1,
       sums: ends.toSorted((a, b) => a - b).map((end, rank) => sums[rank] + end - run.readyAt[visit]),

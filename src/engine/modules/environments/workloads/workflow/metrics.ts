@@ -2,59 +2,98 @@
  * Metrics of a workflow. A run is one execution of the whole workflow, and a 429 is a provider's rejection of
  * a call over its rate limit.
  */
+import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
 import { percentile } from '../requests/percentiles.ts';
+import type { Outcome } from './results.ts';
 import type { Totals, WorkflowState } from './state.ts';
 
-type Description = Pick<Metric, 'id' | 'label' | 'unit' | 'help' | 'primary'>;
+type Description = Pick<Metric, 'id' | 'label' | 'unit' | 'help' | 'primary' | 'kind' | 'better'>;
 
-/** NaN before the first run has finished. No setting changes between runs, so a trailing window would only add noise. */
-const meanPerRun = (description: Description, total: (totals: Totals) => number): Metric<Totals> => ({
-  ...description,
+const leavesOut = { metric: 'unserved', clause: 'of runs fail or do not end' };
+
+const countServed = ({ runs, failed }: Totals): number => runs - failed;
+
+/**
+ * 1 if the run in progress has lasted twice as long as all served runs together, since their means then hide most of
+ * the time. Runs follow each other, so at most one is open.
+ */
+const countOverdue = (state: WorkflowState, { now }: Host): number =>
+  Number(state.isRunning && state.seconds > 0 && now - state.startedAt > 2 * state.seconds);
+
+/** NaN while no run has been served. No setting changes between runs, so a trailing window would only add noise. */
+const perServedRun = (description: Description, total: (totals: Totals) => number): Metric<Totals> => ({
   better: 'less',
+  ...description,
   sinceStartOnly: true,
-  read: (totals) => total(totals) / totals.runs,
+  leavesOut,
+  read: (totals) => (countServed(totals) > 0 ? total(totals) / countServed(totals) : Number.NaN),
 });
+
+const shareOfRuns = (
+  description: Omit<Description, 'unit'>,
+  count: (state: WorkflowState, host: Host) => number,
+): Metric<WorkflowState> => ({
+  better: 'less',
+  ...description,
+  unit: '%',
+  sinceStartOnly: true,
+  read: (state, host) => (100 * count(state, host)) / (state.runs + countOverdue(state, host)),
+});
+
+/** NaN if no node has an accuracy. */
+const countOutcome =
+  (outcome: Outcome) =>
+  ({ outcomes }: Totals): number =>
+    outcomes?.[outcome] ?? Number.NaN;
 
 const timePercentile = (id: string, label: string, rank: number): Metric<Totals> => ({
   id,
   label,
   unit: 's',
-  help: `${100 * rank}th percentile of the time of a run.`,
+  help: `${100 * rank}th percentile of the time of a run that does not fail.`,
   better: 'less',
   sinceStartOnly: true,
-  read: ({ times, runs }) => (runs > 0 ? percentile(times, rank) : Number.NaN),
+  leavesOut,
+  read: (totals) => (countServed(totals) > 0 ? percentile(totals.times, rank) : Number.NaN),
 });
 
 const timePart = (part: keyof Totals['parts'], label: string, what: string): Metric<Totals> =>
-  meanPerRun(
+  perServedRun(
     { id: `time-${part}`, label, unit: 's', help: `The part of the time per run that is ${what}.` },
     ({ parts }) => parts[part],
   );
 
 export const metrics: readonly Metric<WorkflowState>[] = [
-  meanPerRun(
+  perServedRun(
     {
       id: 'seconds',
       label: 'Time per run',
       unit: 's',
-      help: 'Mean time from the start of a run to its end or failure.',
+      help: 'Mean time from the start of a run to its end, over the runs that do not fail.',
       primary: true,
     },
     ({ seconds }) => seconds,
   ),
-  meanPerRun(
+  perServedRun(
     {
       id: 'tokens',
       label: 'Tokens per run',
       unit: '',
-      help: 'Mean input and output tokens of a run’s successful calls.',
+      help: 'Input and output tokens of all successful calls, divided by the runs that do not fail.',
+      kind: 'cost',
       primary: true,
     },
     ({ tokens }) => tokens,
   ),
-  meanPerRun(
-    { id: 'dollars', label: 'Cost per run', unit: '$', help: 'Mean price of a run’s successful calls.' },
+  perServedRun(
+    {
+      id: 'dollars',
+      label: 'Cost per run',
+      unit: '$',
+      help: 'The price of all successful calls, divided by the runs that do not fail.',
+      kind: 'cost',
+    },
     ({ dollars }) => dollars,
   ),
   timePercentile('p50', 'Median time', 0.5),
@@ -76,27 +115,40 @@ export const metrics: readonly Metric<WorkflowState>[] = [
   timePart('sharing', 'Time added by sharing', 'added by other calls on the same server'),
   timePart('retries', 'Retry time', 'added by failed attempts and the waits after them'),
   timePart('repeats', 'Time in repeats', 'the average copy of each node that runs again'),
-  meanPerRun(
-    { id: 'calls', label: 'Calls per run', unit: '', help: 'Mean number of attempts that a run starts.' },
+  perServedRun(
+    {
+      id: 'calls',
+      label: 'Calls per run',
+      unit: '',
+      help: 'All attempts, divided by the runs that do not fail.',
+      kind: 'cost',
+    },
     ({ calls }) => calls,
   ),
-  meanPerRun(
-    {
-      id: 'rejections',
-      label: '429s per run',
-      unit: '',
-      help: 'Mean number of times that the provider rejects a call of a run.',
-    },
-    ({ rejections }) => rejections,
-  ),
-  meanPerRun(
+  {
+    id: 'rejections',
+    label: '429s per run',
+    unit: '',
+    help: 'Mean number of times that the provider rejects a call of a run.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: ({ rejections, runs }) => rejections / runs,
+  },
+  shareOfRuns(
     {
       id: 'failed',
       label: 'Failed runs',
-      unit: '%',
       help: 'Share of runs in which a call ran out of attempts, or of retries after a 429.',
     },
-    ({ failed }) => 100 * failed,
+    ({ failed }) => failed,
+  ),
+  shareOfRuns(
+    {
+      id: 'unserved',
+      label: 'Runs without a result',
+      help: 'Share of runs that have failed, or are still open after twice the time of all served runs together.',
+    },
+    (state, host) => state.failed + countOverdue(state, host),
   ),
   {
     id: 'runs',
@@ -105,4 +157,40 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     help: 'Runs that have ended or failed.',
     read: ({ runs }) => runs,
   },
+  shareOfRuns(
+    {
+      id: 'success',
+      label: 'Success',
+      help: 'Share of runs that end with a right result. It needs a node with an accuracy.',
+      better: 'more',
+    },
+    countOutcome('right'),
+  ),
+  {
+    id: 'cost-per-success',
+    label: 'Cost per success',
+    unit: '$',
+    help: 'The price of all runs, divided by the number with a right result.',
+    kind: 'cost',
+    better: 'less',
+    sinceStartOnly: true,
+    leavesOut: { metric: 'success', isServed: true, clause: 'of runs end without a right result' },
+    read: ({ dollars, outcomes }) => (outcomes?.right ? dollars / outcomes.right : Number.NaN),
+  },
+  shareOfRuns(
+    {
+      id: 'unnoticed',
+      label: 'Wrong, unnoticed',
+      help: 'Share of runs that end with a wrong result that no check rejects.',
+    },
+    countOutcome('unnoticed'),
+  ),
+  shareOfRuns(
+    {
+      id: 'still-rejected',
+      label: 'Still rejected',
+      help: 'Share of runs that a check rejects to the last, and that have no right result.',
+    },
+    countOutcome('rejected'),
+  ),
 ];

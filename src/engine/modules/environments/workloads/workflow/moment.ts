@@ -56,8 +56,13 @@ export const isWaitAtLimit = ({ kind }: Span): boolean => kind === 'queued' || k
 /** The index in the plan of the node that makes a call. */
 export const nodeOfCall = ({ visits, calls }: Run, call: number): number => visits[calls[call].visit].node;
 
+export function describeEnding({ hasFailed, outcome }: Run): string {
+  if (outcome) return outcome === 'right' ? 'is right' : 'is wrong';
+  return hasFailed ? 'failed' : 'finished';
+}
+
 /** A caption such as "run 3 finished in 12.5 s". `serial` counts runs from 0. */
 export function describeMoment({ run, time, isOver }: Moment, serial: number): string {
-  const ending = run.hasFailed ? 'failed after' : 'finished in';
+  const ending = `${describeEnding(run)} ${run.hasFailed || run.outcome ? 'after' : 'in'}`;
   return `run ${serial + 1} ${isOver ? ending : 'at'} ${formatFixed(time, 1)} s`;
 }

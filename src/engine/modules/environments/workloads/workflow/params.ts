@@ -1,8 +1,10 @@
 import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { restrictableSettings, type Workflow } from '../../../../contract/workflow.ts';
+import { hasAccuracy, type StrongFor } from '../../../../contract/workflowRates.ts';
 import { readJson } from '../../../../parsing/json.ts';
-import { patterns } from './patterns.ts';
+import { withOneAgent } from './alone.ts';
+import { patterns } from '../../../../contract/workflowPatterns.ts';
 import { type Plan, planWorkflow } from './plan.ts';
 
 const whenRejecting = { key: 'whenFull', is: ['reject'] };
@@ -211,6 +213,51 @@ export const params = {
     default: 0.6,
     ...price,
   }),
+  strongFor: choice<StrongFor>({
+    label: 'Strong model for',
+    help: 'Which nodes use the strong model. The others use the cheap one.',
+    words: 'model per role, model mix',
+    default: 'marked',
+    isDesign: true,
+    options: [
+      { value: 'marked', label: 'As in the table', help: 'Each node uses its own model.' },
+      { value: 'none', label: 'No role' },
+      { value: 'planner', label: 'Planner', help: 'Every node that has an accuracy and no copies.' },
+      { value: 'workers', label: 'Workers', help: 'Every node that has copies and no check.' },
+      { value: 'reviewer', label: 'Reviewer', help: 'Every node that has a check.' },
+      { value: 'both', label: 'Planner and reviewer' },
+      { value: 'all', label: 'All roles' },
+      { value: 'alone', label: 'One agent alone', help: 'One strong worker does the whole job, unchecked.' },
+    ],
+  }),
+  strongPrice: number({
+    label: 'Strong model’s price',
+    help: 'As a multiple of the cheap model’s token prices. The default is an assumption.',
+    default: 5,
+    min: 1,
+    max: 100,
+    scale: 'log',
+    unit: '×',
+  }),
+  strongTime: number({
+    label: 'Strong model’s time',
+    help: 'As a multiple of a node’s time with the cheap model.',
+    default: 1,
+    min: 0.1,
+    max: 20,
+    step: 0.1,
+    unit: '×',
+  }),
+  correlation: number({
+    label: 'Variation between tasks',
+    help: 'Correlation between two attempts at one task. At 0% all tasks are equally hard; real models show 48% to 75%.',
+    words: 'error correlation, correlated errors, task difficulty',
+    default: 0,
+    min: 0,
+    max: 0.9,
+    step: 0.05,
+    percent: true,
+  }),
   periodSeconds: number({
     label: 'Time between runs',
     help: 'Runs start at multiples of this time, so that compared runs start together. They never overlap.',
@@ -252,8 +299,16 @@ export function checkHolds({ holdsFor }: Workflow, settings: Settings): void {
 /** A study plans the same text for every run, and a learned workflow can be long. */
 let latest: { graph: string; plan: Plan } | undefined;
 
-export function planOf({ pattern, graph }: Values): Plan {
+/** The workflow as the user has written or chosen it. */
+export function writtenPlanOf({ pattern, graph }: Values): Plan {
   if (pattern !== 'custom') return planWorkflow(patterns[pattern]);
   if (latest?.graph !== graph) latest = { graph, plan: planWorkflow(atOnce(readJson(graph))) };
   return latest.plan;
+}
+
+/** The workflow that runs. */
+export function planOf(values: Values): Plan {
+  const plan = writtenPlanOf(values);
+  const isAlone = values.strongFor === 'alone' && hasAccuracy(plan.workflow);
+  return isAlone ? planWorkflow(withOneAgent(plan.workflow)) : plan;
 }

@@ -15,6 +15,7 @@ import {
   type WorkflowNode,
 } from '../../../../contract/workflow.ts';
 import { rejectValue } from '../../../../contract/values.ts';
+import { checkRates } from './checks.ts';
 import { type PlannedLaw, planLaw } from './laws.ts';
 import { assertWorkflow } from './read.ts';
 
@@ -30,6 +31,8 @@ export interface PlannedBranch {
   p: number;
   /** How often one run may take it. A branch is unbounded if this is Infinity. */
   atMost: number;
+  /** A check's verdict decides whether it is taken, and its `p` is 0. */
+  ifRejected?: true;
 }
 
 export interface PlannedNode {
@@ -72,19 +75,24 @@ function findNode(names: readonly string[], name: string, path: string): number 
 
 /** Branches without a probability share equally what the others leave. */
 function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
-  const statedSum = next.reduce((sum, { p = 0 }) => sum + p, 0);
-  const unstatedCount = next.filter(({ p }) => p === undefined).length;
+  for (const [index, { p, ifRejected }] of next.entries())
+    if (ifRejected && p !== undefined)
+      rejectValue(`${name}.next[${index}].p`, p, 'none, because this branch has "ifRejected"');
+  const drawn = next.filter(({ ifRejected }) => !ifRejected);
+  const statedSum = drawn.reduce((sum, { p = 0 }) => sum + p, 0);
+  const unstatedCount = drawn.filter(({ p }) => p === undefined).length;
   // A sum below 1 is an error only if no branch is left to take the rest.
   const error = unstatedCount > 0 ? statedSum - 1 : Math.abs(statedSum - 1);
-  if (next.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
+  if (drawn.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
     rejectValue(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
   const equalShare = Math.max(0, 1 - statedSum) / unstatedCount;
-  return next.map(({ to, p = equalShare, atMost = Infinity }, index) => ({
+  return next.map(({ to, p = equalShare, atMost = Infinity, ifRejected }, index) => ({
     to: [...new Set(to)]
       .filter((target) => target !== END)
       .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
     p,
     atMost,
+    ...(ifRejected && { p: 0, ifRejected }),
   }));
 }
 
@@ -195,6 +203,7 @@ export function planWorkflow(json: unknown): Plan {
   const nodes = names.map((name) => planNode(names, name, json.nodes[name]));
   checkJoins(nodes);
   checkCycles(nodes);
+  checkRates(nodes);
   const plan = { workflow: json, nodes, maxVisits: boundVisits(nodes) };
   checkSize(plan, 1);
   return Object.freeze(plan);

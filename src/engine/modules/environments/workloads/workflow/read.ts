@@ -14,9 +14,11 @@ import {
   MAX_COPIES,
   MAX_NAME_LENGTH,
   MAX_NODES,
+  models,
   restrictableSettings,
   START,
   type Workflow,
+  works,
 } from '../../../../contract/workflow.ts';
 
 const MAX_AMOUNT = 1e9;
@@ -87,9 +89,25 @@ const law = objectOf({
 const amount: Check = (value, path) => (isObject(value) ? law : size)(value, path);
 
 const next = listOf(
-  objectOf({ to: listOf(name, 1), p: probability, atMost: integerIn(0, MAX_CALLS), label: name }, 'to'),
+  objectOf(
+    {
+      to: listOf(name, 1),
+      p: probability,
+      atMost: integerIn(0, MAX_CALLS),
+      ifRejected: oneOf(true, false),
+      label: name,
+    },
+    'to',
+  ),
 );
 const assumed = listOf(oneOf(...assumableFields));
+
+const rate: Check = (value, path) => {
+  if (!isObject(value)) return probability(value, path);
+  objectOf({ cheap: probability, strong: probability })(value, path);
+  if (models.every((model) => value[model] === undefined))
+    rejectValue(path, value, 'a rate for "cheap", for "strong" or for both');
+};
 
 const node = objectOf({
   copies(value, path) {
@@ -119,6 +137,10 @@ const node = objectOf({
   next,
   optional: listOf(name),
   assumed,
+  accuracy: rate,
+  check: objectOf({ catches: rate, falseRejections: rate }, 'catches', 'falseRejections'),
+  work: oneOf(...works),
+  model: oneOf(...models),
 });
 
 const startNode = objectOf({ next, assumed }, 'next');

@@ -13,10 +13,19 @@ import type {
   PicturedNode,
   ProviderLoad,
 } from '../../../../contract/workflowPicture.ts';
+import { hasAccuracy, modelOf } from '../../../../contract/workflowRates.ts';
 import { type FinishTimes, listCallEnds, meanFinishTimes } from './finishTimes.ts';
 import { ganttScene } from './ganttScene.ts';
-import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
-import type { Settings, Values } from './params.ts';
+import {
+  describeEnding,
+  describeMoment,
+  isWaitAtLimit,
+  type Moment,
+  momentOf,
+  nodeOfCall,
+  stateOf,
+} from './moment.ts';
+import { type Settings, type Values, writtenPlanOf } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
 import { type Bucket, refill, requestBucket, type Span, tokenBucket } from './provider.ts';
 import { serverOf, stepSeconds } from './server.ts';
@@ -32,11 +41,11 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
     !provider && !current.isOver && current.spans.every(({ to }) => to === 0 || to > current.time);
   const previous = isBlank ? state.ended : null;
   const moment = previous ? momentOf({ ...state, ...previous, isRunning: false }, now) : current;
-  const widthNote = usesWidth(plan) ? '' : '; no node depends on the width';
+  const widthNote = usesWidth(writtenPlanOf(values)) ? '' : '; no node depends on the width';
   // Behind a limit, the last copy to end need not be slow, and the bars show the current run's queue.
-  const nodes = describeNodes(plan, moment, width, provider ? null : state.finishTimes);
+  const nodes = describeNodes(plan, moment, { ...values, width }, provider ? null : state.finishTimes);
   const { serial } = previous ?? state;
-  const ending = moment.run.hasFailed ? ' failed' : ' finished';
+  const ending = ` ${describeEnding(moment.run)}`;
   // One run's total time would seem to contradict the means.
   const subject = nodes.some(({ meanSeconds }) => meanSeconds)
     ? `run ${serial + 1}${moment.isOver ? ending : ''}; bars: means by finishing order`
@@ -58,9 +67,9 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
 
 /** Each node but the start, with the state of its copies the last time that the run visited it. */
 function describeNodes(
-  { nodes }: Plan,
+  { nodes, workflow }: Plan,
   moment: Moment,
-  width: number,
+  { width, strongFor }: Settings,
   finishTimes: FinishTimes | null,
 ): PicturedNode[] {
   const { run, time, isOver, criticalVisits } = moment;
@@ -69,17 +78,23 @@ function describeNodes(
   const visitsSoFar = run.visits.filter((_, visit) => run.readyAt[visit] <= time);
   const endedCriticalVisits = criticalVisits.filter((visit) => isOver || run.endedAt[visit] <= time);
   const criticalNodes = new Set(endedCriticalVisits.map((visit) => run.visits[visit].node));
+  const namesModels = hasAccuracy(workflow) || nodes.some(({ written }) => written.model === 'strong');
   return [...nodes.entries()].slice(1).map(([index, node]) => {
     const visits = visitsSoFar.filter((visit) => visit.node === index);
     const latest = visits.at(-1);
     const meanSeconds = meanFinishTimes(finishTimes, index);
-    const calls = Array.from({ length: copiesOf(node, width) }, (_, copy) => (latest?.firstCall ?? 0) + copy);
-    if (latest && meanSeconds) calls.sort((a, b) => callEnds[a] - callEnds[b] || a - b);
-    const copies = calls.map(
-      (call): PicturedCopy => (latest ? describeCall(moment, call, histories) : { state: 'idle' }),
-    );
+    // A copy that was not sent back keeps its earlier call.
+    const callsByCopy = Array.from({ length: copiesOf(node, width) }, (): number[] => []);
+    for (const { firstCall, copies } of visits)
+      for (let call = firstCall; call < firstCall + copies; call++)
+        callsByCopy[run.calls[call].copy].push(call);
+    const endOf = (calls: readonly number[]): number => callEnds[calls[calls.length - 1]];
+    if (latest && meanSeconds) callsByCopy.sort((a, b) => endOf(a) - endOf(b) || a[0] - b[0]);
+    const copies = callsByCopy.map((calls) => describeCopy(moment, calls, histories));
+    const model = modelOf(node.written, strongFor) === 'strong' ? 'Strong' : 'Cheap';
     return {
       name: node.name,
+      ...(namesModels && !node.written.tool && { model }),
       copies,
       ...(meanSeconds && { meanSeconds }),
       visits: visits.length,
@@ -101,6 +116,22 @@ function readCallHistories({ spans }: Moment): CallHistories {
     histories.set(span.call, { span, waitSeconds });
   }
   return histories;
+}
+
+/** `calls` are all that the copy has made in this run so far. With rates, its result takes the place of the critical path. */
+function describeCopy(moment: Moment, calls: readonly number[], histories: CallHistories): PicturedCopy {
+  const { run } = moment;
+  const latest = calls.at(-1);
+  if (latest === undefined) return { state: 'idle' };
+  const pictured = describeCall(moment, latest, histories);
+  const verdictOf = (call: number) => run.visits[run.calls[call].visit].verdict;
+  const isWrong = (call: number) => verdictOf(call)?.made?.get(run.calls[call].copy);
+  const { made, rejects } = verdictOf(latest) ?? {};
+  const isDone = pictured.state === 'done';
+  if (!made) return isDone && rejects !== undefined ? { ...pictured, rejects } : pictured;
+  const hasCheck = run.visits.some(({ verdict }) => verdict?.rejects);
+  const redone = hasCheck ? calls.slice(0, -1).map((call) => (isWrong(call) ? 'caught' : 'doubted')) : [];
+  return { ...pictured, redone, ...(isDone && { result: isWrong(latest) ? 'wrong' : 'right' }) };
 }
 
 function describeCall(
@@ -142,7 +173,7 @@ function describeEdges({ nodes }: Plan, moment: Moment, elapsed: number): Pictur
   for (const [from, node] of nodes.entries()) {
     const targets = new Set(node.branches.flatMap(targetsOf));
     // A node that has used up all of its branches leads to the end.
-    if (node.branches.every(({ atMost }) => atMost < Infinity)) targets.add(end);
+    if (node.branches.every(({ atMost, ifRejected }) => ifRejected ?? atMost < Infinity)) targets.add(end);
     for (const to of targets) {
       const branchesOnEdge = node.branches.filter((branch) => targetsOf(branch).includes(to));
       const at = takenAt.get(edgeKey(from, to));
@@ -184,7 +215,9 @@ function labelEdge({ branches, written }: PlannedNode, branchesOnEdge: readonly 
   const probability = branchesOnEdge.reduce((sum, { p }) => sum + p, 0);
   const maxUses = branchesOnEdge.reduce((sum, { atMost }) => sum + atMost, 0);
   const clauses: string[] = [];
-  if (branchesOnEdge.length < branches.length) clauses.push(`${Math.round(100 * probability)}%`);
+  const drawnCount = branches.filter(({ ifRejected }) => !ifRejected).length;
+  if (branchesOnEdge.some(({ ifRejected }) => ifRejected)) clauses.push('if rejected');
+  else if (branchesOnEdge.length < drawnCount) clauses.push(`${Math.round(100 * probability)}%`);
   if (maxUses < Infinity) clauses.push(`at most ${maxUses}×`);
   if (clauses.length > 0 && written.assumed?.includes('next')) clauses.push('assumed');
   return clauses.join(', ');

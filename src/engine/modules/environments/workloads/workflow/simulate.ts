@@ -1,8 +1,10 @@
 /** One whole run of a workflow. The Playground plays these, and predictions are their statistics. */
+import { hasAccuracy, hasRate, modelOf } from '../../../../contract/workflowRates.ts';
 import { Chance } from '../../../../math/chance.ts';
 import type { Settings } from './params.ts';
 import { checkSize, type Plan } from './plan.ts';
 import { type Execution, execute } from './provider.ts';
+import { type Outcome, Results } from './results.ts';
 import { BACKOFF_STREAM, STREAMS, type Unrolled, unroll } from './unroll.ts';
 
 /** Prices are in dollars per million tokens. */
@@ -14,14 +16,18 @@ export interface Run extends Unrolled, Execution {
   /** NaN if the price of one of them is unknown. */
   dollars: number;
   hasFailed: boolean;
+  /** Absent if no node has an accuracy, or if a call failed the run. */
+  outcome?: Outcome;
 }
 
 /** The result depends on nothing but the arguments. Throws a RangeError if the run could be too large. */
 export function simulateRun(plan: Plan, settings: Settings, seed: number, serial: number): Run {
   checkSize(plan, settings.width);
   const chance = new Chance(seed, `workflow ${serial}`, STREAMS);
+  const hasRates = plan.nodes.some(({ written }) => hasRate(written));
+  const results = hasRates ? new Results(plan, settings, seed, serial) : undefined;
   // First the branches and calls of the run are drawn. Then they are timed under the provider's limits.
-  const { visits, calls } = unroll(plan, settings, chance);
+  const { visits, calls } = unroll(plan, settings, chance, results);
   const execution = execute(plan, { visits, calls }, settings, chance.at(BACKOFF_STREAM));
   let tokens = 0;
   let cost = 0;
@@ -30,11 +36,18 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
     const hasSucceeded = kind === 'attempt' && !fails && to <= execution.seconds;
     if (!hasSucceeded) continue;
     const { visit, input, output } = calls[call];
-    const { price } = plan.nodes[visits[visit].node].written;
+    const { written } = plan.nodes[visits[visit].node];
+    const { price } = written;
+    const factor = modelOf(written, settings.strongFor) === 'strong' ? settings.strongPrice : 1;
     tokens += input + output;
     if (price === null) cost = Number.NaN;
-    cost += input * (price?.input ?? settings.inputPrice) + output * (price?.output ?? settings.outputPrice);
+    cost +=
+      factor *
+      (input * (price?.input ?? settings.inputPrice) + output * (price?.output ?? settings.outputPrice));
   }
   const hasFailed = execution.failure !== null;
-  return { visits, calls, ...execution, tokens, dollars: cost / TOKENS_PER_PRICE, hasFailed };
+  const run: Run = { visits, calls, ...execution, tokens, dollars: cost / TOKENS_PER_PRICE, hasFailed };
+  if (results && !hasFailed && hasAccuracy(plan.workflow))
+    run.outcome = results.outcome(visits.flatMap(({ isLast }, visit) => (isLast ? visit : [])));
+  return run;
 }

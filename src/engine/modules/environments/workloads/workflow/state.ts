@@ -2,9 +2,10 @@ import type { Histogram } from '../requests/percentiles.ts';
 import type { TimeParts } from './criticalPath.ts';
 import type { FinishTimes } from './finishTimes.ts';
 import type { Plan } from './plan.ts';
+import type { Outcome } from './results.ts';
 import type { Run } from './simulate.ts';
 
-/** Sums over finished runs, including those that failed. */
+/** Sums over the runs that have ended. The times leave out those that failed, which end early. */
 export interface Totals {
   runs: number;
   failed: number;
@@ -15,6 +16,8 @@ export interface Totals {
   dollars: number;
   calls: number;
   rejections: number;
+  /** Absent if no node has an accuracy. */
+  outcomes?: Record<Outcome, number>;
 }
 
 export interface WorkflowState extends Totals {

@@ -4,9 +4,11 @@
  */
 import type { Chance } from '../../../../contract/chance.ts';
 import { DEFAULT_ATTEMPTS } from '../../../../contract/workflow.ts';
+import { modelOf } from '../../../../contract/workflowRates.ts';
 import { drawLaw, type Inputs, type PlannedLaw } from './laws.ts';
 import type { Settings } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, unboundedTargets } from './plan.ts';
+import type { Results, Verdict } from './results.ts';
 import { presetOf } from './server.ts';
 
 /** Branches have a stream of their own, so that a run takes the same ones at every width. */
@@ -39,7 +41,10 @@ export interface Visit {
   /** How often the node was visited before. */
   repeat: number;
   firstCall: number;
+  /** Its number of calls. Rework runs only the copies whose parts were rejected. */
   copies: number;
+  /** Absent in a workflow without rates. */
+  verdict?: Verdict;
   /** Whether the branch that it took leads to no other node. */
   isLast: boolean;
 }
@@ -67,13 +72,14 @@ function drawCall(
   inputs.input = drawLaw(node.input, inputs, chance);
   inputs.output = drawLaw(node.output, inputs, chance);
   const timeLaw = timeLawOf(node, inputs, settings);
-  const seconds = drawLaw(timeLaw, inputs, chance, settings.variation);
+  const slowness = modelOf(node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
+  const seconds = slowness * drawLaw(timeLaw, inputs, chance, settings.variation);
   const { p = settings.failureRate, attempts = DEFAULT_ATTEMPTS, backoff = 2 } = node.written.failure ?? {};
   const failures: Call['failures'] = [];
   let waitFactor = 1;
   while (p > 0 && failures.length < attempts && chance.flip(p)) {
     failures.push({
-      seconds: drawLaw(node.failedSeconds ?? timeLaw, inputs, chance, settings.variation),
+      seconds: slowness * drawLaw(node.failedSeconds ?? timeLaw, inputs, chance, settings.variation),
       wait: waitFactor * drawLaw(node.retryWait, inputs, chance),
     });
     waitFactor *= backoff;
@@ -87,7 +93,7 @@ export function weighBranches(
   { branches }: PlannedNode,
   taken: ReadonlyMap<PlannedBranch, number>,
 ): number[] {
-  const isOpen = branches.map((branch) => (taken.get(branch) ?? 0) < branch.atMost);
+  const isOpen = branches.map((branch) => !branch.ifRejected && (taken.get(branch) ?? 0) < branch.atMost);
   const hasChance = branches.some(({ p }, index) => isOpen[index] && p > 0);
   // If only branches of probability 0 are left, they are equally likely.
   const weights = branches.map(({ p }, index) => {
@@ -109,6 +115,21 @@ function drawTargets(
   const branch = node.branches[weights.length === 1 ? 0 : chance.categorical(weights)];
   taken.set(branch, (taken.get(branch) ?? 0) + 1);
   return branch.to;
+}
+
+/** The node's branch for rejections, counted in `taken`, if the visit takes it. */
+function takeRejection(
+  { branches }: PlannedNode,
+  taken: Map<PlannedBranch, number>,
+  results: Results,
+  visit: number,
+): PlannedBranch | undefined {
+  const branch = branches.find(({ ifRejected }) => ifRejected);
+  if (!branch) return undefined;
+  const uses = taken.get(branch) ?? 0;
+  if (!results.sendsBack(visit, uses < branch.atMost)) return undefined;
+  taken.set(branch, uses + 1);
+  return branch;
 }
 
 /** The nodes that can follow `pending` without another round of a loop. */
@@ -159,14 +180,20 @@ function releaseJoins(nodes: readonly PlannedNode[], waiting: WaitingJoins, trig
 }
 
 /** Proceeds in steps, as LangGraph does: a node runs once per step, however many nodes led to it. */
-export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Chance): Unrolled {
+export function unroll(
+  { nodes, workflow }: Plan,
+  settings: Settings,
+  chance: Chance,
+  results?: Results,
+): Unrolled {
   const { width } = settings;
   const visits: Visit[] = [
     { node: 0, sources: [], needs: [], repeat: 0, firstCall: 0, copies: 0, isLast: false },
   ];
   const calls: Call[] = [];
-  // By node: the output tokens of its latest visit, and its number of visits.
+  // By node: the output tokens of its latest visit, the same for each copy, and its number of visits.
   const outputs = nodes.map(() => 0);
+  const outputsByCopy = nodes.map((): number[] => []);
   const visitCounts = nodes.map(() => 0);
   const taken = new Map<PlannedBranch, number>();
   const waitingJoins: WaitingJoins = new Map();
@@ -176,12 +203,15 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
   /** Adds a visit with its calls, and returns its index. */
   function addVisit(node: number, sources: number[], previousStep: number[]): number {
     const visit = visits.length;
-    const copies = copiesOf(nodes[node], width);
+    const allCopies = copiesOf(nodes[node], width);
+    const verdict = results?.visit(node, sources, allCopies);
+    const copies = verdict?.made?.size ?? allCopies;
     // Unless the schedule is eager, a visit waits for the whole previous step.
     const needs = workflow.schedule === 'eager' ? sources : previousStep;
     const repeat = visitCounts[node]++;
     visits.push({ node, sources, needs, repeat, firstCall: calls.length, copies, isLast: false });
-    for (let copy = 0; copy < copies; copy++)
+    if (verdict) visits[visit].verdict = verdict;
+    for (const copy of verdict?.made?.keys() ?? Array(copies).keys())
       calls.push({ visit, copy, ...drawCall(nodes[node], inputs, settings, chance.at(CALL_STREAM)) });
     return visit;
   }
@@ -189,8 +219,12 @@ export function unroll({ nodes, workflow }: Plan, settings: Settings, chance: Ch
   /** Records a visit's output, and draws the branch that it takes. */
   function finishVisit(visit: number, triggered: Triggered): void {
     const { node, firstCall, copies } = visits[visit];
-    outputs[node] = calls.slice(firstCall, firstCall + copies).reduce((sum, { output }) => sum + output, 0);
-    const targets = drawTargets(nodes[node], taken, chance.at(BRANCH_STREAM));
+    // After rework, the node's output still includes the parts that were kept.
+    for (const { copy, output } of calls.slice(firstCall, firstCall + copies))
+      outputsByCopy[node][copy] = output;
+    outputs[node] = outputsByCopy[node].reduce((sum, output) => sum + output, 0);
+    const rejection = results && takeRejection(nodes[node], taken, results, visit);
+    const targets = rejection?.to ?? drawTargets(nodes[node], taken, chance.at(BRANCH_STREAM));
     visits[visit].isLast = targets.length === 0;
     for (const target of targets) {
       const { join } = nodes[target];

@@ -43,11 +43,14 @@ describe('the scaling', () => {
     expect(scalingOf(divided).measures?.[0].laws).toEqual([]);
   });
 
-  it('discounts time and cost where runs fail', () => {
-    const discounted = scalingOf(wide).measures?.filter(
-      ({ failures }) => failures?.metric === 'environment.failed',
-    );
-    expect(discounted?.map(({ id }) => id)).toEqual(['time', 'median', 'p95', 'tokens', 'cost']);
+  it('leads with success once a node has an accuracy, beside one agent if the copies share a job', () => {
+    const firstOf = (node: WorkflowNode) => scalingOf(node).measures?.[0];
+    expect(firstOf({ ...wide, accuracy: 0.5 })).toMatchObject({
+      id: 'success',
+      cost: 'environment.cost-per-success',
+    });
+    expect(firstOf({ ...wide, accuracy: 0.5 })?.yardstick).toBeUndefined();
+    expect(firstOf({ ...wide, accuracy: 0.5, work: 'vote' })?.yardstick?.label).toBe('One agent');
   });
 
   it('is against the failure rate only if nothing depends on the width', () => {
@@ -128,9 +131,56 @@ describe('the metrics', () => {
     expect(measure({ wide }, values)).toMatchObject({
       rejections: 2,
       failed: 100,
-      tokens: 0,
+      tokens: Number.NaN,
+      seconds: Number.NaN,
       verdict: '0 of 2 runs succeeded.',
     });
+  });
+
+  it('take time from the served runs, and charge them for those that fail', () => {
+    const nodes = {
+      first: { seconds: 1, input: 100, next: to('second') },
+      second: { seconds: 2, input: 100, failure: { p: 0.5, attempts: 1, seconds: 0 } },
+    };
+    const { seconds, p50, tokens, failed, unserved } = measure(nodes, { limit: 100 });
+    expect(failed).toBeGreaterThan(30);
+    expect({ seconds, unserved }).toEqual({ seconds: 3, unserved: failed });
+    expect(p50).toBeCloseTo(3, 1);
+    expect(tokens).toBeCloseTo(200 + (100 * failed) / (100 - failed), 6);
+  });
+
+  it('count a run that stays open far longer than all the served ones took', () => {
+    const next = [{ to: ['stuck'], p: 0.1 }, { to: ['end'] }];
+    const nodes = { quick: { seconds: 1, next }, stuck: { seconds: 1e6 } };
+    const { runs, failed, unserved } = measure(nodes, {});
+    expect(runs).toBeGreaterThan(0);
+    expect({ failed, unserved }).toEqual({ failed: 0, unserved: 100 / (runs + 1) });
+    expect(measure({ wide }, {}, 1001.5)).toMatchObject({ unserved: 0 });
+  });
+
+  it('have a success only with an accuracy', () => {
+    expect(measure({ wide }, { limit: 2 })).toMatchObject({
+      success: Number.NaN,
+      'cost-per-success': Number.NaN,
+    });
+    const work = { input: 1e6, seconds: 1, accuracy: { cheap: 0, strong: 0.5 }, model: 'strong' } as const;
+    const values = { limit: 100, inputPrice: 1, strongPrice: 4, strongTime: 2 };
+    const { success, unnoticed, seconds, 'cost-per-success': cost } = measure({ work }, values);
+    expect(Math.abs(success - 50)).toBeLessThan(15);
+    expect({ seconds, unnoticed }).toEqual({ seconds: 2, unnoticed: 100 - success });
+    expect(cost).toBeCloseTo(400 / success, 9);
+  });
+
+  it('give one agent alone the whole job, on the strong model', () => {
+    const work = { copies: 'width', work: 'total', accuracy: { cheap: 0, strong: 1 } } as const;
+    const nodes = {
+      plan: { seconds: 9, accuracy: 0, next: to('work') },
+      work: { ...work, seconds: { base: 1, per: { '1/width': 12 } } },
+    };
+    expect(measure(nodes, { limit: 2, strongFor: 'alone' })).toMatchObject({ seconds: 13, success: 100 });
+    expect(() => measure({ plan: { accuracy: 1 } }, { strongFor: 'alone' })).toThrow(
+      'divide or repeat one job',
+    );
   });
 
   it('start runs after a pause, or at the next free period', () => {
@@ -190,4 +240,23 @@ it.each<[unknown, string]>([
   [{ next: [{ to: ['end'], p: 0.97 }] }, 'work.next: 0.97; expected probabilities that sum to 1'],
 ])('refuses the node %j', (work, message) => {
   expect(() => planWorkflow({ nodes: { start: { next: to('work') }, work } })).toThrow(message);
+});
+
+describe('a rate', () => {
+  const check = { catches: 0.8, falseRejections: 0.1 };
+  const back = { to: ['a'], ifRejected: true, atMost: 1 };
+
+  it.each<[WorkflowNode, string]>([
+    [{ accuracy: 90 }, 'b.accuracy: 90; expected a number from 0 to 1'],
+    [{ accuracy: { cheap: -1 } }, 'b.accuracy.cheap: -1'],
+    [{ accuracy: {} }, 'expected a rate for "cheap", for "strong" or for both'],
+    [{ check: { catches: 0.5 } as never, next: [back] }, 'b.check.falseRejections'],
+    [{ check }, 'b.check: its rejections lead nowhere'],
+    [{ check, accuracy: 0.5, next: [back] }, 'b.accuracy: 0.5; expected none'],
+    [{ next: [back] }, 'b.next: a branch has "ifRejected", but nothing is checked'],
+    [{ check, next: [back, back] }, 'b.next: several branches'],
+    [{ check, next: [{ ...back, p: 0.5 }] }, 'b.next[0].p: 0.5; expected none'],
+  ])('is refused in %j', (b, message) => {
+    expect(() => planWorkflow(workflowOf({ a: { accuracy: 0.5, next: to('b') }, b }))).toThrow(message);
+  });
 });

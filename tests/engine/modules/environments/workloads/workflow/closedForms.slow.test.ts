@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { splitTime } from '../../../../../../src/engine/modules/environments/workloads/workflow/criticalPath.ts';
 import { expectedSeconds } from '../../../../../../src/engine/modules/environments/workloads/workflow/expected.ts';
 import type { Settings } from '../../../../../../src/engine/modules/environments/workloads/workflow/params.ts';
-import { patterns } from '../../../../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { patterns } from '../../../../../../src/engine/contract/workflowPatterns.ts';
 import { planWorkflow } from '../../../../../../src/engine/modules/environments/workloads/workflow/plan.ts';
 import type { Run } from '../../../../../../src/engine/modules/environments/workloads/workflow/simulate.ts';
 import { settingsWith, simulate, tangled, to, workflowOf } from './helpers.ts';
@@ -134,11 +134,12 @@ describe('the parts of the time', () => {
     (['queue', 'reject'] as const).map((whenFull) => ({ schedule, whenFull })),
   );
 
-  it.each(cases)('add up in every run, also in one that fails: %o', ({ schedule, whenFull }) => {
+  it.each(cases)('add up in every served run: %o', ({ schedule, whenFull }) => {
     const limits = { concurrency: 3, tokensPerMinute: 40_000, burst: 2000, maxRetries: 4, whenFull };
     const runs = simulate(tangled(schedule), { width: 8, variation: 0.7, ...limits }, 300);
-    expect(runs.some(({ hasFailed }) => hasFailed)).toBe(true);
-    for (const run of runs) expect(sum(Object.values(splitTime(run)))).toBeCloseTo(run.seconds, 6);
+    const served = runs.filter(({ hasFailed }) => !hasFailed);
+    expect(served.length).toBeGreaterThan(30);
+    for (const run of served) expect(sum(Object.values(splitTime(run)))).toBeCloseTo(run.seconds, 6);
   });
 
   it('are 0 without their cause', () => {

@@ -130,11 +130,12 @@ describe('the environment', () => {
     const runs = simulate(tangled('steps'), { width: 6, ...values }, 40);
     const metrics = metricValues(world);
     expect(verdictOf(world).state).toBe('done');
-    expect(40 * metrics['environment.seconds']).toBeCloseTo(
-      runs.reduce((sum, { seconds }) => sum + seconds, 0),
+    const served = runs.filter(({ hasFailed }) => !hasFailed);
+    expect(served.length * metrics['environment.seconds']).toBeCloseTo(
+      served.reduce((sum, { seconds }) => sum + seconds, 0),
       6,
     );
-    expect(40 * metrics['environment.tokens']).toBeCloseTo(
+    expect(served.length * metrics['environment.tokens']).toBeCloseTo(
       runs.reduce((sum, { tokens }) => sum + tokens, 0),
       6,
     );

@@ -2,7 +2,7 @@
  * Common workflows. Their numbers are round assumptions, not measurements. `input` and `output` are tokens,
  * and `{ base: 40, per: { width: 20 } }` means 40 + 20 × the number of agents.
  */
-import { type Branch, END, type Workflow } from '../../../../contract/workflow.ts';
+import { type Branch, END, type Workflow } from './workflow.ts';
 
 const to = (...targets: string[]): Branch[] => [{ to: targets }];
 

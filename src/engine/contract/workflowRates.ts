@@ -1,0 +1,35 @@
+/** What a workflow's rates and models mean. The engine and the table of roles both read them from here. */
+import type { Model, Rate, Workflow, WorkflowNode } from './workflow.ts';
+
+/** The options of the parameter `strongFor`. */
+export type StrongFor = 'marked' | 'none' | 'planner' | 'workers' | 'reviewer' | 'both' | 'all' | 'alone';
+
+export const hasRate = ({ accuracy, check, instant }: WorkflowNode): boolean =>
+  !instant && (accuracy !== undefined || check !== undefined);
+
+const makesResult = ({ accuracy, instant }: WorkflowNode): boolean => !instant && accuracy !== undefined;
+
+/** Only such a workflow has right and wrong results. */
+export const hasAccuracy = ({ nodes }: Workflow): boolean => Object.values(nodes).some(makesResult);
+
+export const hasCopies = ({ copies = 1 }: WorkflowNode): boolean => copies !== 1;
+
+/** A rate that is given for one model serves both. */
+export const rateOf = (rate: Rate, model: Model): number =>
+  typeof rate === 'number' ? rate : (rate[model] ?? rate.cheap ?? rate.strong ?? Number.NaN);
+
+export function modelOf(node: WorkflowNode, strongFor: StrongFor): Model {
+  if (node.tool || node.instant) return 'cheap';
+  if (strongFor === 'marked') return node.model ?? 'cheap';
+  const chosenBy: StrongFor[] = ['all', 'alone'];
+  if (node.check) chosenBy.push('reviewer', 'both');
+  else if (hasCopies(node)) chosenBy.push('workers');
+  else if (makesResult(node)) chosenBy.push('planner', 'both');
+  return chosenBy.includes(strongFor) ? 'strong' : 'cheap';
+}
+
+/** The first node whose copies divide or repeat one job, which one agent could therefore do alone. */
+export const findSharedJob = ({ nodes }: Workflow): WorkflowNode | undefined =>
+  Object.values(nodes).find(
+    (node) => makesResult(node) && hasCopies(node) && (node.work ?? 'each') !== 'each',
+  );
