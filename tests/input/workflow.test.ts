@@ -1,13 +1,14 @@
 import { readFileSync } from 'node:fs';
 import { mean } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { listNodeFields } from '../../src/app/playground/editors/scene/store/nodeEdits.ts';
+import { listNodeFields } from '../../src/app/playground/editors/roles/store/nodeEdits.ts';
 import { scenarioWithData } from '../../src/input/dataScenario.ts';
 import { importData } from '../../src/input/importData.ts';
 import { importFile } from '../../src/input/importFile.ts';
 import { run } from '../../src/node/package/run.ts';
 import { openFile } from '../../src/worker/playground/openFile.ts';
 import { simulate } from '../engine/modules/environments/workloads/workflow/helpers.ts';
+import { defaults } from '../app/playground/roleHelpers.ts';
 import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
 
 const readExport = (path: string): string => readFileSync(new URL(path, import.meta.url), 'utf8');
@@ -155,7 +156,7 @@ describe('a fan-out with a retry', () => {
   it('takes the times that were typed, without a spread', () => {
     const typed = Object.entries({ Plan: '2', 'Research ×N': '10', Write: '4', 'Good enough?': '0.5' });
     const workflow = typed.reduce(
-      (edited, [name, seconds]) => listNodeFields(edited, name, 0)[0].set(seconds),
+      (edited, [name, seconds]) => listNodeFields(edited, name, defaults)[0].set(seconds),
       importWorkflow(chart),
     );
     const meanAt = (width: number): number =>

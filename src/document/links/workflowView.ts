@@ -6,6 +6,7 @@ import type { Workflow } from '../../engine/contract/workflow.ts';
 import { params, planOf } from '../../engine/modules/environments/workloads/workflow/params.ts';
 import { simulateRun } from '../../engine/modules/environments/workloads/workflow/simulate.ts';
 import type { ViewSettings } from '../../content/schema/document.ts';
+import { listWorkflowControls } from '../workflowControls.ts';
 
 /** About this many runs have ended when the workflow opens, so that its means say something. */
 const OPENING_RUNS = 40;
@@ -36,7 +37,7 @@ export function workflowView(scenario: Scenario): ViewSettings {
     subject: 'environment',
     charts: ['environment.seconds', isPriced ? 'environment.dollars' : 'environment.tokens'],
     controls: [
-      ...(nodes.some(({ copies }) => copies === 'width') && !workflow.holdsFor?.width ? ['agents'] : []),
+      ...listWorkflowControls(workflow),
       ...(workflow.holdsFor?.concurrency ? [] : ['environment.concurrency']),
       'environment.tokensPerMinute',
       'environment.whenFull',

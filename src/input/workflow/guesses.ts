@@ -9,6 +9,7 @@ import { quote } from '../report.ts';
 import type { Flow } from './flow.ts';
 import type { ChartNode } from './flowchart.ts';
 import type { NodeKind } from './kinds.ts';
+import { readsOutputs } from './predecessors.ts';
 import type { Routing } from './routing.ts';
 import { REPEATS_PER_ITEM, toWords } from './vocabulary.ts';
 import { findReached, listTargets, runsOut } from './wiring.ts';
@@ -127,6 +128,7 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ...listNodes('Assumed to be data, tests or terminals, without work', isGuessed('noWork')),
     ...listNodes('Assumed to be stores or notes, without work', isGuessed('store')),
     ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...listNodes('Assumed to read the output of all the copies before it', (_, node) => readsOutputs(node)),
     ...listLine(
       'Assumed to make no copies, although the label may ask for one per item',
       listUncopied(nodes, flow, reachable),

@@ -9,9 +9,8 @@ import { rejectValue } from '../../engine/contract/values.ts';
 import { listSome, quote } from '../report.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS } from './kinds.ts';
 
-export const WORK_KINDS = ['model', 'tool', 'none'] as const;
+const WORK_KINDS = ['model', 'tool', 'none'] as const;
 export type WorkKind = (typeof WORK_KINDS)[number];
-export const WORK_LABELS: Record<WorkKind, string> = { model: 'Model call', tool: 'Tool', none: 'No work' };
 
 /** In place of a name: every node that is not named. */
 export const ALL_NODES = '*';

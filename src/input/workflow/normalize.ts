@@ -8,13 +8,15 @@ import { readChart } from './flowchart.ts';
 import { withNodeKinds } from './nodeKinds.ts';
 import { createSkeleton } from './skeleton.ts';
 
+export const CHART_FORMAT = 'Mermaid, read as a workflow';
+
 export const isWorkflowJson = (json: unknown): boolean =>
   isObject(json) && isObject(json.nodes) && isObject(json.nodes[START]) && 'next' in json.nodes[START];
 
 /** Checks a workflow in JSON, or makes one from a Mermaid flowchart. */
 export function normalizeWorkflow(text: string, report: ImportReport, { nodes }: ImportOptions = {}): string {
   const isJson = /^\s*[{[]/.test(text);
-  report.format = isJson ? 'Workflow' : 'Mermaid, read as a workflow';
+  report.format = isJson ? 'Workflow' : CHART_FORMAT;
   const json = isJson
     ? text
     : JSON.stringify(createSkeleton(readChart(text, report.warnings), report.warnings, nodes));

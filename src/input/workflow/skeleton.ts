@@ -20,6 +20,7 @@ import type { Chart, ChartNode } from './flowchart.ts';
 import { listGuesses, type Reading } from './guesses.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS, guessKinds, isWork, type NodeKind } from './kinds.ts';
 import { withNodeKinds } from './nodeKinds.ts';
+import { guessReading } from './predecessors.ts';
 import { guessRouting } from './routing.ts';
 import { goesBack, linksFrom, reachableAlong } from './shape.ts';
 import { LOOP_LIMIT, REPEAT_LIMIT, toWords } from './vocabulary.ts';
@@ -167,7 +168,8 @@ export function createSkeleton(
     const joined = { ...withStatedBounds(chart, name, node), join: joins.get(name) };
     return markAssumed(joined, { join: joins.has(name), entry: entries.includes(name) });
   });
-  const workflow = withNodeKinds({ schedule: 'steps', joins: 'inclusive', nodes }, chosenKinds);
+  const typed = withNodeKinds({ schedule: 'steps', joins: 'inclusive', nodes }, chosenKinds);
+  const workflow = { ...typed, nodes: mapNodes(typed.nodes, (_, name) => guessReading(typed.nodes, name)) };
   warnings.unshift(...listGuesses(workflow.nodes, flow, readings));
   return workflow;
 }

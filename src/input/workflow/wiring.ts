@@ -8,7 +8,7 @@ import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
 
 type Nodes = Workflow['nodes'];
 
-const ASSUMED_REPEATS = 2;
+export const ASSUMED_REPEATS = 2;
 
 export const isUnbounded = ({ atMost }: Branch): boolean => atMost === undefined;
 

@@ -2,6 +2,8 @@
  * Reads the files and pasted text that a user gives the Playground: saved runs, graphs, tables and workflows.
  */
 import type { LoadedDocument, ViewSettings } from '../../content/schema/document.ts';
+import { examples } from '../../content/examples/index.ts';
+import { customWorkflowOf } from '../../document/customWorkflow.ts';
 import { loadText } from '../../document/links/load.ts';
 import { findOwnFormat } from '../../document/links/ownFormats.ts';
 import { workflowView } from '../../document/links/workflowView.ts';
@@ -9,12 +11,14 @@ import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { normalizeText, readFileText } from '../../input/decode.ts';
 import { UnknownColumnError } from '../../input/delimited.ts';
-import { importData } from '../../input/importData.ts';
+import { type ImportedData, importData } from '../../input/importData.ts';
 import { importFile } from '../../input/importFile.ts';
-import { type ColumnChoice, type ImportOptions, kindOfPath } from '../../input/kinds.ts';
+import { type ColumnChoice, type ImportOptions, kindOfPath, pathOfKind } from '../../input/kinds.ts';
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
+import { keepValues } from '../../input/workflow/keptValues.ts';
+import { CHART_FORMAT } from '../../input/workflow/normalize.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { spreadsUpdates } from './compatibility.ts';
 
@@ -23,6 +27,24 @@ export interface ImportedScenario {
   report: ImportReport;
   /** Replaces the default view. */
   view?: ViewSettings;
+}
+
+/** The rates and prices of an example's untouched workflow are assumed, and must not pass for the user's own. */
+function isExampleWorkflow(scenario: Scenario): boolean {
+  const graph = customWorkflowOf(scenario);
+  return graph !== '' && examples.some(({ document }) => customWorkflowOf(document.scenario) === graph);
+}
+
+/** A chart holds no numbers, so its nodes keep those that the user has entered under the same names. */
+function withKeptValues(imported: ImportedData, current: Scenario): ImportedData {
+  const { kind, text, report } = imported;
+  const graph = customWorkflowOf(current);
+  if (kind !== 'workflow' || report.format !== CHART_FORMAT || !graph) return imported;
+  const { workflow, kept } = keepValues(JSON.parse(text), JSON.parse(graph));
+  if (kept.length === 0) return imported;
+  report.warnings.unshift(`Kept your values for: ${kept.join(', ')}.`);
+  const merged = JSON.stringify(workflow);
+  return { ...imported, text: merged, values: { ...imported.values, [pathOfKind(kind)]: merged } };
 }
 
 /** Reads a saved file or a data file. `path` names the parameter for which the user chose it, if any. */
@@ -46,8 +68,11 @@ export async function openFile(
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
   const isGossip = current.environment.id === 'facts' && spreadsUpdates(current.protocol.id);
   const isDroppedGraph = imported.kind === 'graph' && kindOfPath(path) !== 'graph';
-  const startsAfresh = isDroppedGraph && !isGossip;
-  const scenario = scenarioWithData(imported, startsAfresh ? undefined : current);
+  const startsAfresh =
+    (isDroppedGraph && !isGossip) || (imported.kind === 'workflow' && isExampleWorkflow(current));
+  const scenario = startsAfresh
+    ? scenarioWithData(imported)
+    : scenarioWithData(withKeptValues(imported, current), current);
   return {
     scenario,
     report: imported.report,

@@ -1,11 +1,13 @@
 /** Whatever a chart does not settle is marked, reported, and changed by one click on its node. */
 import * as fc from 'fast-check';
 import { expect, it } from 'vitest';
-import { listNodeChoices } from '../../../src/app/playground/editors/scene/store/nodeChoices.ts';
+import { listNodeChoices } from '../../../src/app/playground/editors/roles/store/nodeChoices.ts';
+import { listNodeFields } from '../../../src/app/playground/editors/roles/store/nodeEdits.ts';
 import type { AssumableField, Workflow } from '../../../src/engine/contract/workflow.ts';
 import { planWorkflow } from '../../../src/engine/modules/environments/workloads/workflow/plan.ts';
 import { findReached, listTargets } from '../../../src/input/workflow/wiring.ts';
 import { importWorkflow, warningsOf } from '../../input/flowchartHelpers.ts';
+import { defaults } from './roleHelpers.ts';
 
 const NAMES = ['User', 'Router', 'Writer', 'Web search', 'Vector store', 'Merge', 'Final answer', 'Critic'];
 const SHAPES = ['[_]', '[_]', '[_]', '{_}', '([_])', '[(_)]'];
@@ -40,10 +42,10 @@ type Chart = typeof charts extends fc.Arbitrary<infer Value> ? Value : never;
 
 /** For each mark, the label of its choice and the lines of the report that may name it. */
 const SHOWN: Partial<Record<AssumableField, [choice: RegExp, line: RegExp]>> = {
-  kind: [/^Kind$/, /model calls|without tokens|without work/],
+  kind: [/^Model$/, /model calls|without tokens|without work/],
   routing: [/^Arrows taken$/, /arrow|call once|side effects/],
   entry: [/^Runs first$/, /first node/],
-  loop: [/^Repeats at most$/, /^Loops/],
+  loop: [/ at most$/, /^Loops/],
   join: [/^Paths that meet$/, /paths that meet/],
   optional: [/^Arrow to /, /side effects|followed|reads|replies|only data/],
 };
@@ -107,7 +109,7 @@ it('changes every guess with one click, to a workflow that can run', () =>
       JSON.stringify(nodes, (key, value) => (key === 'assumed' ? undefined : value));
     for (const [name, { assumed = [], next = [] }] of Object.entries(workflow.nodes)) {
       const choices = listNodeChoices(workflow, name);
-      const labels = choices.map(({ label }) => label);
+      const labels = [...choices, ...listNodeFields(workflow, name, defaults)].map(({ label }) => label);
       for (const key of assumed)
         if (SHOWN[key]) expect(labels, name).toContainEqual(expect.stringMatching(SHOWN[key][0]));
       for (const { label } of next)

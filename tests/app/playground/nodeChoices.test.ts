@@ -1,26 +1,12 @@
 import { expect, it } from 'vitest';
-import { cautionAt, listNodeChoices } from '../../../src/app/playground/editors/scene/store/nodeChoices.ts';
-import { listNodeFields } from '../../../src/app/playground/editors/scene/store/nodeEdits.ts';
+import { cautionAt } from '../../../src/app/playground/editors/roles/store/nodeChoices.ts';
+import { listNodeFields } from '../../../src/app/playground/editors/roles/store/nodeEdits.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
-import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { patterns } from '../../../src/engine/contract/workflowPatterns.ts';
 import { importWorkflow, listPaths, outline } from '../../input/flowchartHelpers.ts';
+import { choiceOf, choose, defaults, fieldOf } from './roleHelpers.ts';
 
 const imported = (body: string): Workflow => importWorkflow(`flowchart TD\n${body}`);
-
-function choiceOf(workflow: Workflow, name: string, label: string) {
-  const choice = listNodeChoices(workflow, name).find((one) => one.label === label);
-  if (!choice) throw new Error(`${name} has no choice "${label}"`);
-  return { ...choice, chosen: choice.options.filter(({ isChosen }) => isChosen).map((one) => one.label) };
-}
-
-/** Also checks that the option then shows as chosen. */
-function choose(workflow: Workflow, name: string, label: string, option: string): Workflow {
-  const chosen = choiceOf(workflow, name, label).options.find((one) => one.label === option);
-  if (!chosen) throw new Error(`"${label}" has no option "${option}"`);
-  const edited: Workflow = JSON.parse(JSON.stringify(chosen.choose()));
-  expect(choiceOf(edited, name, label).chosen).toEqual([option]);
-  return edited;
-}
 
 it('switches between one arrow and all, and the joins follow', () => {
   const one = imported('n{n} --> a & b\na --> c --> z\nb --> z');
@@ -50,7 +36,7 @@ it('starts the run at a part that was left out, alone or with the others', () =>
 
 it('follows a reply, and ignores a side effect', () => {
   const chat = choose(imported('User --> a --> User'), 'a', 'Arrow to User', 'Followed');
-  expect(listPaths(choose(chat, 'a', 'Repeats at most', '1'))).toEqual(['User a User a']);
+  expect(listPaths(fieldOf(chat, 'a', 'To User at most').set('1'))).toEqual(['User a User a']);
   expect(listPaths(choose(imported('a --> b\na -.-> c'), 'a', 'Arrow to c', 'Ignored'))).toEqual(['a b']);
 });
 
@@ -76,17 +62,17 @@ it('confirms a guess without changing it', () => {
 
 it('gives a terminal assumed numbers when it becomes a call, and takes them away again', () => {
   const terminal = imported('a --> r([r])');
-  expect(listNodeFields(terminal, 'r', 0)).toEqual([]);
-  const call = choose(terminal, 'r', 'Kind', 'Model call');
+  expect(listNodeFields(terminal, 'r', defaults)).toEqual([]);
+  const call = choose(terminal, 'r', 'Model', 'Cheap');
   expect(call.nodes.r).toMatchObject({ input: 1000, output: 300, assumed: ['seconds', 'input', 'output'] });
-  const tool = choose(call, 'r', 'Kind', 'Tool');
+  const tool = choose(call, 'r', 'Model', 'Tool');
   expect(tool.nodes.r).toEqual({
     tool: true,
     seconds: call.nodes.r.seconds,
     next: [{ to: ['end'] }],
     assumed: ['seconds'],
   });
-  expect(choose(tool, 'r', 'Kind', 'No work').nodes.r).toEqual({ instant: true, next: [{ to: ['end'] }] });
+  expect(choose(tool, 'r', 'Model', 'No work').nodes.r).toEqual({ instant: true, next: [{ to: ['end'] }] });
 });
 
 it('takes a threshold for a probability on request', () => {

@@ -1,18 +1,12 @@
 import { expect, it } from 'vitest';
-import { listNodeFields } from '../../../src/app/playground/editors/scene/store/nodeEdits.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadLink, loadText } from '../../../src/document/links/load.ts';
 import { encodeFile } from '../../../src/document/links/savedFile.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
-import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { patterns } from '../../../src/engine/contract/workflowPatterns.ts';
 import { scenarioOf, workflowOf } from '../../engine/modules/environments/workloads/workflow/helpers.ts';
-
-function fieldOf(workflow: Workflow, name: string, label: string) {
-  const field = listNodeFields(workflow, name, 0.1).find((one) => one.label === label);
-  if (!field) throw new Error(`${name} has no field "${label}"`);
-  return field;
-}
+import { fieldOf } from './roleHelpers.ts';
 
 const learned = workflowOf({
   'draft “β” <b>': {
@@ -34,14 +28,14 @@ it('edits the constant of a law, keeps its terms and noise, and clears only that
 it('reads numbers as people type them', () => {
   expect(fieldOf(learned, name, 'Time').set('500ms').nodes[name].seconds).toMatchObject({ base: 0.5 });
   expect(fieldOf(learned, name, 'Input tokens').set(' 1,200').nodes[name].input).toBe(1200);
-  expect(fieldOf(learned, name, 'Copies').set('Width').nodes[name].copies).toBe('width');
+  expect(fieldOf(learned, name, 'Number of copies').set('Width').nodes[name].copies).toBe('width');
   expect(fieldOf(learned, name, 'Failure rate').set('2,5').nodes[name].failure).toEqual({ p: 0.025 });
   expect(fieldOf(learned, name, 'Failure rate').text).toBe('10');
   expect(fieldOf(learned, name, 'Failure rate').set('5%').nodes[name].failure).toEqual({ p: 0.05 });
 });
 
 it.each([
-  ['Copies', '2.5', '"width" or a whole number from 1 to 1000'],
+  ['Number of copies', '2.5', '"width" or a whole number from 1 to 1000'],
   ['Failure rate', '101', 'a number from 0 to 100'],
   ['Output tokens', '', 'a number from 0 to 10000000'],
   ['Output tokens', '1,5,5', 'a number from 0 to 10000000'],

@@ -6,7 +6,7 @@ import { environmentPanels } from '../../../src/app/views/environment/draw/panel
 import { layeringOf, layOutWorkflow } from '../../../src/app/views/environment/draw/workflow/geometry.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
-import { patterns } from '../../../src/engine/modules/environments/workloads/workflow/patterns.ts';
+import { patterns } from '../../../src/engine/contract/workflowPatterns.ts';
 import { record } from '../../../src/engine/open.ts';
 import {
   scenarioOf,

@@ -3,7 +3,7 @@
  * `useSceneEditor` renders one as HTML over the canvas.
  */
 import type { ComponentType } from 'react';
-import type { GridScene, MatrixScene, WorkflowScene } from '../../../engine/contract/scene.ts';
+import type { GridScene, MatrixScene } from '../../../engine/contract/scene.ts';
 import type { Rect } from '../drawing/draw/surface.ts';
 
 export interface EditorProps<S> {
@@ -15,15 +15,10 @@ export interface EditorProps<S> {
   onClose(): void;
 }
 
-export interface NodeEditorProps extends EditorProps<WorkflowScene> {
-  /** The index of the selected node in the scene, or -1 for the start. */
-  row: number;
-  onSelect(row: number): void;
-}
-
-/** Loads the editor for each kind of scene. */
+/** The editor for each kind of scene. */
 export interface SceneEditors {
   loadGrid(): Promise<ComponentType<EditorProps<GridScene>>>;
   loadMatrix(): Promise<ComponentType<EditorProps<MatrixScene>>>;
-  loadWorkflow(): Promise<ComponentType<NodeEditorProps>>;
+  /** Opens a workflow's node in its editor, which is outside the picture. */
+  openNode(name: string): void;
 }

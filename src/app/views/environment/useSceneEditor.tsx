@@ -27,27 +27,22 @@ type Drawn = Pick<EditorProps<EditableCell['scene']>, 'scene' | 'cells'> & { key
 
 function isEditable(scene: Scene): boolean {
   if (scene.kind === 'grid') return scene.placeable.length > 0;
-  if (scene.kind === 'matrix') return scene.settings !== undefined;
-  return scene.kind === 'workflow';
+  return scene.kind === 'matrix' && scene.settings !== undefined;
 }
 
 const BUTTON_LABELS: Partial<Record<Scene['kind'], string>> = {
   grid: 'Edit map',
   matrix: 'Edit matrix',
-  workflow: 'Edit nodes',
 };
 
-function editedContents(scene: EditableCell['scene']): unknown {
-  if (scene.kind === 'grid') return scene.cells.join();
-  return scene.kind === 'matrix' ? scene.settings : scene.source;
-}
+const editedContents = (scene: Drawn['scene']): unknown =>
+  scene.kind === 'grid' ? scene.cells.join() : scene.settings;
 
 /** The edit mode for the first of `scenes` that declares itself editable. */
 export function useSceneEditor(editors: SceneEditors | undefined, scenes: readonly Scene[]): SceneEditor {
   const [isOpen, setOpen] = useState(false);
   const [bar, setBar] = useState<HTMLElement | null>(null);
   const [drawn, setDrawn] = useState<Drawn | null>(null);
-  const [row, setRow] = useState(0);
   const editable = scenes.find(isEditable);
   const isEditing = isOpen && editable !== undefined;
 
@@ -71,14 +66,6 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   function renderOverlay(): ReactNode {
     if (!editors || !isEditing || !drawn || !bar) return null;
     const { scene, cells } = drawn;
-    if (scene.kind === 'workflow')
-      return (
-        <Lazy
-          key="workflow"
-          load={editors.loadWorkflow}
-          props={{ scene, cells, bar, onClose, row, onSelect: setRow }}
-        />
-      );
     return scene.kind === 'grid' ? (
       <Lazy key="grid" load={editors.loadGrid} props={{ scene, cells, bar, onClose }} />
     ) : (
@@ -87,7 +74,7 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   }
 
   const canPick = (area?: HitArea): boolean =>
-    editable !== undefined && area?.editable?.scene.kind === 'workflow';
+    editors !== undefined && scenes.length > 0 && area?.node !== undefined;
 
   const label = editable && BUTTON_LABELS[editable.kind];
   return {
@@ -95,8 +82,7 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
     track,
     canPick,
     pick(area) {
-      setRow(area?.editable?.row ?? 0);
-      setOpen(true);
+      if (area?.node !== undefined) editors?.openNode(area.node);
     },
     button: label && !isEditing && (
       <ViewAction className="viz-button" label={label} onSelect={() => setOpen(true)} />

@@ -46,14 +46,14 @@ export interface Geometry {
 const latestLayering = new Memo<Layering>();
 
 export const layeringOf = ({ nodes, edges, source }: WorkflowScene): Layering =>
-  latestLayering.get([source], () => sortIntoLayers(nodes.length + 2, edges));
+  latestLayering.get([source, nodes.length], () => sortIntoLayers(nodes.length + 2, edges));
 
 /** The height of a box whose copies all have their full height. */
-export const fullHeight = ({ copies, isAssumed }: WorkflowScene['nodes'][number]): number =>
+export const fullHeight = ({ copies, isAssumed, model }: WorkflowScene['nodes'][number]): number =>
   HEADER_HEIGHT +
   (copies.length > 1 ? MAX_COPY_HEIGHT * copies.length : SINGLE_CALL_HEIGHT) +
   BOX_PADDING +
-  (isAssumed ? NOTE_HEIGHT : 0);
+  (isAssumed || model ? NOTE_HEIGHT : 0);
 
 /** Max-min fair sizes: small requests are met in full, and the larger ones share the rest of `room` equally. */
 function shareFairly(wanted: readonly number[], room: number): number[] {

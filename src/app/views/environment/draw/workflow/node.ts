@@ -36,6 +36,7 @@ const LANE_RADIUS_SHARE = 0.44;
 const MAX_DISC_ASPECT = 1.15;
 /** The most that the label under the mean times takes. */
 const BARRIER_LABEL_HEIGHT = 28;
+const MAX_REDONE_WIDTH = 28;
 const WAITING: readonly CopyState[] = ['queued', 'rejected', 'retryWait'];
 
 /** Fills a rectangle with equal cells, column by column. */
@@ -56,7 +57,34 @@ function stack(count: number, rect: Rect): Rect[] {
 
 const formatSeconds = (seconds: number): string => formatQuantity(Number(seconds.toPrecision(2)), 's');
 
-const styleOf = ({ state, isCritical }: PicturedCopy) => copyStyles[isCritical ? 'critical' : state];
+function styleOf({
+  state,
+  isCritical,
+  result,
+  rejects,
+}: PicturedCopy): (typeof copyStyles)[keyof typeof copyStyles] {
+  if (rejects !== undefined) return copyStyles.checked;
+  return copyStyles[result ?? (isCritical ? 'critical' : state)];
+}
+
+/** The words on a copy's bar. */
+function labelCopy(
+  { isCritical, seconds, result, rejects }: PicturedCopy,
+  showsWaits: boolean,
+): string | undefined {
+  if (rejects !== undefined) return rejects > 0 ? `rejects ${rejects}` : 'approves';
+  if (result === 'wrong') return result;
+  const time = isCritical && seconds ? formatSeconds(seconds) : undefined;
+  return time && showsWaits ? `slowest: ${time}` : time;
+}
+
+/** A tile at the left of a copy's bar for each of its results that was sent back. Returns the rest of the bar. */
+function drawRedone(painter: ScenePainter, { redone = [] }: PicturedCopy, bar: Rect): Rect {
+  const step = Math.min(MAX_REDONE_WIDTH, bar.width / (redone.length + 1));
+  for (const [pass, style] of redone.entries())
+    painter.drawTile({ ...bar, x: bar.x + pass * step, width: Math.max(1, step - 2) }, copyStyles[style]);
+  return { ...bar, x: bar.x + redone.length * step, width: bar.width - redone.length * step };
+}
 
 /** Behind a limit, the last copy to end need not be slow. */
 const hasStraggler = (copies: readonly PicturedCopy[]): boolean =>
@@ -89,8 +117,8 @@ function drawCopies(
   const showsWaits = hasStraggler(copies);
   const fastest = maxIndex(copies, ({ idleShare }) => idleShare);
   for (const [i, copy] of copies.entries()) {
-    const { state, progress = 1, isCritical, waitShare = 0, idleShare = 0, seconds } = copy;
-    const { x, y, width, height } = bars[i];
+    const { state, progress = 1, waitShare = 0, idleShare = 0 } = copy;
+    const { x, y, width, height } = drawRedone(painter, copy, bars[i]);
     const radius = LANE_RADIUS_SHARE * measureLane(cells[i]);
     if (hasLanes) painter.drawDisc({ x: rect.x + radius, y: y + height / 2 }, radius, styleOf(copy));
     if (state === 'idle') continue;
@@ -104,9 +132,7 @@ function drawCopies(
     if (waitShare > 0) painter.drawTile(slice(0, waitShare), copyStyles[waitsAs]);
     if (showsWaits && idleShare > 0)
       painter.drawTile(slice(end, idleShare), copyStyles.early, i === fastest ? 'waits' : '');
-    const time = isCritical && seconds ? formatSeconds(seconds) : undefined;
-    const text = time && showsWaits ? `slowest: ${time}` : time;
-    painter.drawTile(slice(waitShare, end - waitShare), styleOf(copy), text);
+    painter.drawTile(slice(waitShare, end - waitShare), styleOf(copy), labelCopy(copy, showsWaits));
   }
   return cells;
 }
@@ -155,7 +181,7 @@ function drawMeanTimes(
 /** Whether a node is a single plain call in a nearly square box, with free room above it for its name. */
 export function fitsDisc(node: PicturedNode, box: Rect, boxes: readonly Rect[], top: number): boolean {
   const header = { ...box, y: box.y - HEADER_HEIGHT, height: HEADER_HEIGHT - 1 };
-  const isPlain = node.copies.length === 1 && !node.isAssumed && !node.isInstant;
+  const isPlain = node.copies.length === 1 && !node.isAssumed && !node.isInstant && !node.model;
   const hasRoom = header.y >= top && !boxes.some((other) => overlaps(header, other));
   return (
     isPlain &&
@@ -211,7 +237,7 @@ function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box:
 }
 
 /**
- * A node whose numbers are assumed, not measured, has a dashed outline and a note. One that takes no time has no bars.
+ * A node whose numbers are assumed, not measured, has a dashed outline, and a note unless that names its model. One that takes no time has no bars.
  * Returns the cells of its copies.
  */
 export function drawNode(
@@ -238,11 +264,12 @@ export function drawNode(
   const headerHeight = drawHeader(surface, palette, node, box);
   const centre = box.x + box.width / 2;
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
-  const noteHeight = isAssumed && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
+  const note = node.model ?? (isAssumed ? 'Assumed' : undefined);
+  const noteHeight = note && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
   const noteStyle = { fill: palette.soft, anchor: 'middle' } as const;
-  if (noteHeight > 0)
-    writeWithin(surface, room, 'Assumed', centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
+  if (note && noteHeight > 0)
+    writeWithin(surface, room, note, centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
   const inner = {
     x: box.x + padding,
     y: box.y + headerHeight,
@@ -258,11 +285,11 @@ export function drawNode(
 
 /** A heading followed by details. */
 export function describeNode(node: PicturedNode): string[] {
-  const { name, copies, visits, isCritical, isAssumed, isInstant } = node;
+  const { name, copies, model, visits, isCritical, isAssumed, isInstant } = node;
   const states = rollups(
     copies,
     ({ length }) => length,
-    ({ state }) => copyStyles[state].label,
+    ({ state, result }) => copyStyles[result ?? state].label,
   );
   return [
     copies.length > 1 ? `${name}, ${copies.length} copies` : name,
@@ -270,6 +297,7 @@ export function describeNode(node: PicturedNode): string[] {
     ...(node.meanSeconds ?? [])
       .slice(-1)
       .map((seconds) => `The slowest copy averages ${formatSeconds(seconds)}`),
+    ...(model ? [`${model} model`] : []),
     ...(isInstant ? ['Stands for no work'] : []),
     ...(visits > 1 ? [`Pass ${visits}`] : []),
     ...(isCritical ? ['On the critical path'] : []),

@@ -199,7 +199,7 @@ function drawWorkflow(
     const box = boxes[row + 1];
     labels.reserve(box);
     const describe = (): string[] => [...describeNode(node), `Leads to ${listTargets(scene, row + 1)}`];
-    return { rect: box, editable: { scene, row, column: 0 }, describe };
+    return { rect: box, node: node.name, describe };
   });
   labelEdges(labels, palette, scene, geometry);
   drawTerminals(surface, palette, labels, scene, geometry);

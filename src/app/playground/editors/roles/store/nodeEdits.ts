@@ -13,10 +13,14 @@ import {
 import { withContext } from '../../../../../input/report.ts';
 import { formatNumber } from '../../../../common/format.ts';
 import { parseQuantity } from '../../../../common/store/quantity.ts';
+import { asLaw, dividesByWidth, withCopies } from './copies.ts';
 
 const MAX_SECONDS = 86_400;
 const MAX_TOKENS = 10_000_000;
+const MAX_PRICE = 10_000;
 const SHOWN_DIGITS = 4;
+
+type AmountKey = 'seconds' | 'input' | 'output';
 
 export interface NodeField {
   label: string;
@@ -25,14 +29,17 @@ export interface NodeField {
   suffix: string;
   /** The value was neither measured nor given by the user. Setting it ends that. */
   isAssumed: boolean;
+  /** It stands in the node's row, and not among the details. */
+  isInRow?: boolean;
   /** The workflow with this field set. Throws a RangeError if the text is not a value that it can have. */
   set(text: string): Workflow;
 }
 
 interface FieldSpec {
   /** The name under which the node's `assumed` lists this field. */
-  key: AssumableField;
+  key?: AssumableField;
   label: string;
+  isInRow?: boolean;
   value: number | string;
   suffix?: string;
   min?: number;
@@ -52,8 +59,8 @@ function formatTerm(term: string, factor: number): string {
 }
 
 /** An amount is a number, or a law with a base and further terms. Only the base can be edited. */
-function amountField(key: 'seconds' | 'input' | 'output', label: string, amount: Amount = 0): FieldSpec {
-  const { base = 0, per = {}, variation = 0 } = typeof amount === 'number' ? { base: amount } : amount;
+function amountField(key: AmountKey, label: string, amount: Amount = 0): FieldSpec {
+  const { base = 0, per = {}, variation = 0 } = asLaw(amount);
   const terms = Object.entries(per).map(([term, factor]) => formatTerm(term, factor));
   const spread = variation > 0 ? [`± ${formatNumber(100 * variation)}%`] : [];
   const max = key === 'seconds' ? MAX_SECONDS : MAX_TOKENS;
@@ -67,6 +74,25 @@ function amountField(key: 'seconds' | 'input' | 'output', label: string, amount:
     max,
     change: (value) => ({ [key]: typeof amount === 'number' ? value : { ...amount, base: value } }),
   };
+}
+
+/** Copies that divide a job have an amount for all of them, and one that each call adds. A row shows a plain time. */
+function amountFields(node: WorkflowNode, key: AmountKey, label: string): FieldSpec[] {
+  const law = asLaw(node[key]);
+  if (!dividesByWidth(node)) {
+    const isPlain = Object.keys(law.per ?? {}).length === 0;
+    return [{ ...amountField(key, label, node[key]), isInRow: key === 'seconds' && isPlain }];
+  }
+  const { '1/width': shared = 0, ...per } = law.per ?? {};
+  const perCall = amountField(key, `${label} per call`, { ...law, per });
+  return [
+    {
+      ...amountField(key, `${label} of the job`, shared),
+      isInRow: key === 'seconds',
+      change: (value) => ({ [key]: { ...law, per: { ...per, '1/width': value } } }),
+    },
+    { ...perCall, change: (base) => ({ [key]: { ...law, base } }) },
+  ];
 }
 
 /** Branches without a probability share equally what the others leave. */
@@ -88,18 +114,24 @@ export function withProbability(next: readonly Branch[], index: number, p: numbe
 }
 
 function branchFields(next: readonly Branch[]): FieldSpec[] {
+  // A check's verdict decides on its branch, and chance only among the others.
+  const drawn = next.filter(({ ifRejected }) => !ifRejected);
+  function withChance(branch: Branch, p: number): Branch[] {
+    const changed = withProbability(drawn, drawn.indexOf(branch), p);
+    return next.map((one) => (one.ifRejected ? one : changed[drawn.indexOf(one)]));
+  }
   return next.flatMap((branch, index) => {
     const [first, ...others] = branch.to;
     const targets = others.length > 0 ? `${first} and ${others.length} more` : first;
     const fields: FieldSpec[] = [];
-    if (next.length > 1)
+    if (drawn.length > 1 && !branch.ifRejected)
       fields.push({
         key: 'next',
         label: `To ${targets}`,
-        value: 100 * probabilitiesOf(next)[index],
+        value: 100 * probabilitiesOf(drawn)[drawn.indexOf(branch)],
         suffix: branch.label ? `% (${branch.label})` : '%',
         max: 100,
-        change: (percent) => ({ next: withProbability(next, index, percent / 100) }),
+        change: (percent) => ({ next: withChance(branch, percent / 100) }),
       });
     if (branch.atMost !== undefined)
       fields.push({
@@ -115,28 +147,45 @@ function branchFields(next: readonly Branch[]): FieldSpec[] {
   });
 }
 
-const callFields = (node: WorkflowNode, failureRate: number): FieldSpec[] => [
-  amountField('seconds', 'Time', node.seconds),
-  amountField('input', 'Input tokens', node.input),
-  amountField('output', 'Output tokens', node.output),
+/** The scenario's values, which apply to a node without its own. */
+export interface NodeDefaults {
+  failureRate: number;
+  price: { input: number; output: number };
+}
+
+/** The prices are those of the cheap model. */
+const priceFields = ({ price }: WorkflowNode, defaults: NodeDefaults): FieldSpec[] =>
+  (['input', 'output'] as const).map((side) => ({
+    label: side === 'input' ? 'Input price' : 'Output price',
+    value: price === null ? '' : (price ?? defaults.price)[side],
+    suffix: '$/M',
+    max: MAX_PRICE,
+    change: (dollars) => ({ price: { ...(price ?? defaults.price), [side]: dollars } }),
+  }));
+
+const callFields = (node: WorkflowNode, defaults: NodeDefaults): FieldSpec[] => [
+  ...amountFields(node, 'seconds', 'Time'),
+  ...amountFields(node, 'input', 'Input tokens'),
+  ...amountFields(node, 'output', 'Output tokens'),
+  ...(node.tool ? [] : priceFields(node, defaults)),
   {
     key: 'failure',
     label: 'Failure rate',
-    value: 100 * (node.failure?.p ?? failureRate),
+    value: 100 * (node.failure?.p ?? defaults.failureRate),
     suffix: '%',
     max: 100,
     change: (percent) => ({ failure: { ...node.failure, p: percent / 100 } }),
   },
   {
     key: 'copies',
-    label: 'Copies',
+    label: 'Number of copies',
     value: node.copies ?? 1,
     suffix: node.copies === 'width' ? 'or a number' : 'or “width”',
     min: 1,
     max: MAX_COPIES,
     isWhole: true,
-    word: { text: 'width', change: { copies: 'width' } },
-    change: (copies) => ({ copies }),
+    word: { text: 'width', change: withCopies(node, { copies: 'width' }) },
+    change: (copies) => withCopies(node, { copies }),
   },
 ];
 
@@ -155,14 +204,13 @@ function readChange(
   throw new RangeError(`${label}: "${text}"; expected ${expected} from ${min} to ${max}`);
 }
 
-/** `failureRate` is the scenario's, which applies to a node without its own. */
-export function listNodeFields(workflow: Workflow, name: string, failureRate: number): NodeField[] {
+export function listNodeFields(workflow: Workflow, name: string, defaults: NodeDefaults): NodeField[] {
   const { assumed = [], ...node } = workflow.nodes[name];
   // The start and an instant node make no call, so they have only their branches.
   const isWork = name !== START && !node.instant;
-  const specs = [...(isWork ? callFields(node, failureRate) : []), ...branchFields(node.next ?? [])];
+  const specs = [...(isWork ? callFields(node, defaults) : []), ...branchFields(node.next ?? [])];
   return specs.map((spec) => {
-    const { key, label, value, suffix = '' } = spec;
+    const { key, label, isInRow, value, suffix = '' } = spec;
     const stillAssumed = assumed.filter((other) => other !== key);
     return {
       label,
@@ -171,7 +219,8 @@ export function listNodeFields(workflow: Workflow, name: string, failureRate: nu
           ? String(Number(value.toPrecision(SHOWN_DIGITS)))
           : String(value),
       suffix,
-      isAssumed: assumed.includes(key),
+      isInRow,
+      isAssumed: assumed.some((one) => one === key),
       set(text) {
         const edited = {
           ...node,

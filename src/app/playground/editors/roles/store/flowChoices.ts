@@ -11,6 +11,7 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
+import { sendsBack, withRejectionAt } from '../../../../../input/workflow/rejections.ts';
 import { reachableFrom } from '../../../../../input/workflow/shape.ts';
 import { readShare } from '../../../../../input/workflow/vocabulary.ts';
 import {
@@ -25,8 +26,6 @@ import {
 } from '../../../../../input/workflow/wiring.ts';
 import { withProbability } from './nodeEdits.ts';
 
-const OFFERED_REPEATS = [1, 2, 5, 10];
-
 /** One button of a choice. `apply` returns the workflow with that option. */
 export interface OptionSpec {
   label: string;
@@ -37,8 +36,10 @@ export interface OptionSpec {
 /** A row of buttons, which `nodeChoices.ts` passes on to the editor. */
 export interface ChoiceSpec {
   /** The entry of the node's `assumed` that choosing an option confirms. */
-  key: AssumableField;
+  key?: AssumableField;
   label: string;
+  /** It stands in the node's row, and not among the details. */
+  isInRow?: boolean;
   options: OptionSpec[];
 }
 
@@ -238,23 +239,20 @@ function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'entry', label: 'Runs first', options }];
 }
 
-/** How often a loop that starts at this node may repeat. */
-function loopChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+/** Which of a node's branches a check's rejection takes. */
+function rejectionChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [] } = node;
-  const bounds = next.flatMap(({ atMost }) => atMost ?? []);
-  if (bounds.length === 0) return [];
-  const options = [...new Set([...OFFERED_REPEATS, bounds[0]])]
-    .sort((a, b) => a - b)
-    .map((atMost): OptionSpec => {
-      const branches = next.map((branch) => (isUnbounded(branch) ? branch : { ...branch, atMost }));
-      return {
-        label: String(atMost),
-        isChosen: bounds.every((bound) => bound === atMost),
-        apply: () => withNode(workflow, name, { ...node, next: branches }),
-      };
-    });
-  return [{ key: 'loop', label: 'Repeats at most', options }];
+  // A loop is the only sensible branch for rejections.
+  if (next.length < 2 || !next.every(isUnbounded)) return [];
+  const options = next.map(
+    ({ to, ifRejected = false }, index): OptionSpec => ({
+      label: to.join(' and '),
+      isChosen: ifRejected,
+      apply: () => withNode(workflow, name, withRejectionAt(node, index)),
+    }),
+  );
+  return [{ key: 'routing', label: 'If rejected', options }];
 }
 
 /** Whether a node at which several paths meet waits for all of them. */
@@ -274,7 +272,7 @@ function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
 }
 
 /** The choices that apply to a node. Each function above returns an empty list where its choice does not apply. */
-export const listFlowChoices = (workflow: Workflow, name: string): ChoiceSpec[] =>
-  [routingChoice, percentageChoices, loopChoice, optionalChoices, joinChoice, entryChoice].flatMap((list) =>
-    list(workflow, name),
-  );
+export function listFlowChoices(workflow: Workflow, name: string): ChoiceSpec[] {
+  const branching = sendsBack(workflow.nodes[name]) ? [rejectionChoice] : [routingChoice, percentageChoices];
+  return [...branching, optionalChoices, joinChoice, entryChoice].flatMap((list) => list(workflow, name));
+}

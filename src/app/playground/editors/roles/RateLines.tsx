@@ -1,0 +1,101 @@
+import { type ReactNode, useState } from 'react';
+import {
+  type Check,
+  type Model,
+  models,
+  type Rate,
+  type Workflow,
+} from '../../../../engine/contract/workflow.ts';
+import { listPredecessors } from '../../../../input/workflow/predecessors.ts';
+import { looksLikeCheck } from '../../../../input/workflow/rejections.ts';
+import { DraftInput } from '../../../common/controls/DraftInput.tsx';
+import { Select } from '../../../common/controls/Select.tsx';
+import type { Commit } from './fields.tsx';
+import {
+  formatRate,
+  RATE_LABELS,
+  type RateKey,
+  withAccuracy,
+  withCheckRates,
+  withTypedRate,
+} from './store/rates.ts';
+
+const DUTIES = [
+  { value: false, label: RATE_LABELS.accuracy },
+  { value: true, label: RATE_LABELS.catches },
+];
+
+const HELP: Record<RateKey, string> = {
+  accuracy:
+    'How often its result is right, given right inputs. For copies that divide a job, that of the whole job.',
+  catches: 'How often it rejects a wrong result.',
+  falseRejections: 'How often it rejects a right result.',
+};
+
+interface RateLinesProps {
+  workflow: Workflow;
+  name: string;
+  commit: Commit;
+}
+
+/** A node's accuracy, or the two rates of its check, with a field for each model. */
+export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode {
+  const node = workflow.nodes[name];
+  /** A check needs both rates, so the first waits here for the second. */
+  const [waiting, setWaiting] = useState<Partial<Check>>({});
+  /** What the user has chosen, until the node's rates change. */
+  const [chosen, choose] = useState<{ isCheck: boolean; instead: boolean }>();
+  const byRates =
+    node.check !== undefined || (node.accuracy === undefined && looksLikeCheck(workflow.nodes, name));
+  const isCheck = chosen?.instead === byRates ? chosen.isCheck : byRates;
+  const rates: Partial<Record<RateKey, Rate>> = { accuracy: node.accuracy, ...(node.check ?? waiting) };
+
+  async function setRate(key: RateKey, model: Model, text: string): Promise<void> {
+    let given = waiting;
+    await commit((latest) => {
+      const { accuracy, check = waiting } = latest.nodes[name];
+      if (key === 'accuracy') return withAccuracy(latest, name, withTypedRate(accuracy, key, model, text));
+      given = { ...check, [key]: withTypedRate(check[key], key, model, text) };
+      return withCheckRates(latest, name, given);
+    }, `${RATE_LABELS[key]} set to ${text}`);
+    setWaiting(given.catches === undefined || given.falseRejections === undefined ? given : {});
+  }
+
+  const keys: RateKey[] = isCheck ? ['catches', 'falseRejections'] : ['accuracy'];
+  const missing = keys.filter((key) => rates[key] === undefined);
+  const canCheck = isCheck || listPredecessors(workflow.nodes, name).length > 0;
+  return (
+    <>
+      {keys.map((key, line) => (
+        <div key={key} className="role-line" title={HELP[key]}>
+          {line === 0 && canCheck ? (
+            <Select
+              className="select role-rate"
+              aria-label={`${name}: Rate`}
+              value={isCheck}
+              options={DUTIES}
+              onChange={(value) => choose({ isCheck: value, instead: byRates })}
+            />
+          ) : (
+            <span className="role-rate" aria-hidden>
+              {RATE_LABELS[key]}
+            </span>
+          )}
+          {(node.tool ? models.slice(0, 1) : models).map((model) => (
+            <DraftInput
+              key={model}
+              name={`${name}: ${RATE_LABELS[key]}${node.tool ? '' : `, ${model}`}`}
+              className={model === (node.model ?? 'cheap') ? 'input role-used' : 'input'}
+              text={formatRate(rates[key], model)}
+              placeholder={formatRate(rates[key], model === 'cheap' ? 'strong' : 'cheap') || '–'}
+              onCommit={(text) => setRate(key, model, text)}
+            />
+          ))}
+        </div>
+      ))}
+      {isCheck && missing.length === 1 && (
+        <p className="muted">It checks once {RATE_LABELS[missing[0]]} has a value too.</p>
+      )}
+    </>
+  );
+}

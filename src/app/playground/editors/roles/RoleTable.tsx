@@ -1,0 +1,79 @@
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
+import { findParameter } from '../../../../document/parameters.ts';
+import { START } from '../../../../engine/contract/workflow.ts';
+import { ALL_NODES, KEEP, withNodeKinds } from '../../../../input/workflow/nodeKinds.ts';
+import { announce } from '../../../common/store/announce.ts';
+import { showError } from '../../../common/store/errors.ts';
+import { useController, usePlayground } from '../../context.ts';
+import { RoleRow } from './RoleRow.tsx';
+import { editWorkflow, readWorkflow } from './store/editing.ts';
+import { listNodeChoices } from './store/nodeChoices.ts';
+import { listNodeFields } from './store/nodeEdits.ts';
+import { pickedNode } from './store/pickedNode.ts';
+import './roles.css';
+
+/** The editor of a workflow: a row for each node. `isFolded` is how it starts. */
+export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
+  const controller = useController();
+  const catalog = usePlayground('catalog');
+  const { scenario } = usePlayground('document');
+  const workflow = useMemo(() => readWorkflow(catalog, scenario), [catalog, scenario]);
+  const [unfolded, setUnfolded] = useState<string>();
+  const table = useRef<HTMLDetailsElement>(null);
+  useEffect(
+    () =>
+      pickedNode.subscribe(({ name }) => {
+        flushSync(() => setUnfolded(name));
+        table.current?.setAttribute('open', '');
+        table.current?.querySelector<HTMLElement>('.role-name[aria-expanded="true"]')?.focus();
+      }),
+    [],
+  );
+
+  const numberOf = (key: string): number =>
+    Number(findParameter(catalog, scenario, `environment.${key}`)?.value);
+  const defaults = {
+    failureRate: numberOf('failureRate'),
+    price: { input: numberOf('inputPrice'), output: numberOf('outputPrice') },
+  };
+  const hasStartRow =
+    listNodeChoices(workflow, START).length + listNodeFields(workflow, START, defaults).length > 0;
+  const names = Object.keys(workflow.nodes).filter((name) => name !== START || hasStartRow);
+  const assumedCount = names.filter((name) => workflow.nodes[name].assumed?.includes('kind')).length;
+
+  function confirmKinds(): void {
+    editWorkflow(controller, (latest) => withNodeKinds(latest, { [ALL_NODES]: KEEP }))
+      .then(() => announce('All nodes: confirmed.'))
+      .catch(showError);
+    table.current?.querySelector('summary')?.focus();
+  }
+
+  return (
+    <details ref={table} className="roles" open={!isFolded}>
+      <summary>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
+      <div className="roles-rows">
+        <div className="role-line roles-heading" aria-hidden>
+          <span>Time</span>
+          <span>Cheap</span>
+          <span>Strong</span>
+        </div>
+        {names.map((name) => (
+          <RoleRow
+            key={name}
+            workflow={workflow}
+            name={name}
+            defaults={defaults}
+            isUnfolded={name === unfolded}
+            onUnfold={setUnfolded}
+          />
+        ))}
+      </div>
+      {assumedCount > 0 && (
+        <button type="button" className="link" onClick={confirmKinds}>
+          Confirm models and tools
+        </button>
+      )}
+    </details>
+  );
+}

@@ -1,0 +1,130 @@
+/** The edits of the table of roles, from a pasted chart to a workflow with rates. */
+import { describe, expect, it } from 'vitest';
+import {
+  canRemove,
+  withName,
+  withoutStep,
+  withStepAfter,
+} from '../../../src/app/playground/editors/roles/store/chain.ts';
+import {
+  withAccuracy,
+  withCheckRates,
+  withTypedRate,
+} from '../../../src/app/playground/editors/roles/store/rates.ts';
+import type { Workflow } from '../../../src/engine/contract/workflow.ts';
+import { rateOf } from '../../../src/engine/contract/workflowRates.ts';
+import { planWorkflow } from '../../../src/engine/modules/environments/workloads/workflow/plan.ts';
+import { keepValues } from '../../../src/input/workflow/keptValues.ts';
+import { looksLikeCheck } from '../../../src/input/workflow/rejections.ts';
+import { importWorkflow, listPaths, warningsOf } from '../../input/flowchartHelpers.ts';
+import { choiceOf, choose, fieldOf } from './roleHelpers.ts';
+
+const TEAM = 'flowchart LR\nPlanner --> Worker["Worker ×N"] --> Reviewer';
+const check = { catches: 0.8, falseRejections: 0.1 };
+
+/** As it is stored, and accepted by the engine. */
+const stored = (workflow: Workflow): Workflow => planWorkflow(JSON.parse(JSON.stringify(workflow))).workflow;
+const team = importWorkflow(TEAM);
+const [, , WORKER] = Object.keys(team.nodes);
+const rejectionOf = ({ nodes }: Workflow, name: string) =>
+  nodes[name].next?.find(({ ifRejected }) => ifRejected);
+
+describe('a typed rate', () => {
+  it('serves both models until the other is given, and is absent once both are cleared', () => {
+    const strong = withTypedRate(undefined, 'accuracy', 'strong', '70');
+    expect(rateOf(strong ?? 0, 'cheap')).toBe(0.7);
+    expect(withTypedRate(strong, 'accuracy', 'cheap', '40 %')).toEqual({ cheap: 0.4, strong: 0.7 });
+    expect(withTypedRate(strong, 'accuracy', 'cheap', '0')).toEqual({ cheap: 0, strong: 0.7 });
+    expect(withTypedRate(strong, 'accuracy', 'strong', '')).toBeUndefined();
+  });
+
+  it.each([
+    ['120', 'a percentage from 0 to 100'],
+    ['most', 'a percentage from 0 to 100'],
+    ['0.9', '90% or 0.9%'],
+  ])('is refused as "%s"', (text, expected) => {
+    expect(() => withTypedRate(undefined, 'catches', 'cheap', text)).toThrow(
+      `Catches: "${text}"; expected ${expected}`,
+    );
+  });
+});
+
+describe('a check', () => {
+  it('waits for both of its rates', () => {
+    expect(withCheckRates(team, 'Reviewer', { catches: 0.8 })).toBe(team);
+  });
+
+  it.each([
+    ['a new arrow', '', 'Reviewer'],
+    ['the chart’s loop', '\nReviewer -->|no| Worker\nReviewer -->|yes| Done([Done])', 'Reviewer'],
+    ['the loop of a decision after it', ' --> OK{OK?}\nOK -->|no| Worker\nOK -->|yes| Done([Done])', 'OK?'],
+  ])('sends work back along %s', (_, rest, decision) => {
+    const chart = importWorkflow(TEAM + rest);
+    expect(['Planner', WORKER, 'Reviewer'].map((name) => looksLikeCheck(chart.nodes, name))).toEqual([
+      false,
+      false,
+      rest !== '',
+    ]);
+    const checked = stored(withCheckRates(chart, 'Reviewer', check));
+    expect(rejectionOf(checked, decision)).toMatchObject({ to: [WORKER], atMost: 2 });
+    expect(rejectionOf(stored(withAccuracy(checked, 'Reviewer', 0.9)), decision)).toBeUndefined();
+  });
+
+  it('needs a branch only once it has no alternatives to choose from', () => {
+    const choosing = stored(
+      withCheckRates(choose(team, WORKER, 'Copies', 'Offer choices'), 'Reviewer', check),
+    );
+    expect(rejectionOf(choosing, 'Reviewer')).toBeUndefined();
+    expect(rejectionOf(stored(choose(choosing, WORKER, 'Copies', 'Vote')), 'Reviewer')).toBeDefined();
+  });
+});
+
+it('divides a job’s time and output among its copies, and gives them back', () => {
+  const divided = fieldOf(choose(team, WORKER, 'Copies', 'Divide one job'), WORKER, 'Time of the job').set(
+    '1 min',
+  );
+  expect(divided.nodes[WORKER]).toMatchObject({
+    input: 1000,
+    output: { per: { '1/width': 300 } },
+    seconds: { per: { '1/width': 60 } },
+  });
+  expect(fieldOf(choose(divided, WORKER, 'Copies', 'Vote'), WORKER, 'Time').text).toBe('60');
+});
+
+it('guesses that a node which joins copies reads them, says so, and has a switch for it', () => {
+  const READS = 'Reads its predecessors’ output';
+  expect(team.nodes.Reviewer.input).toEqual({ base: 1000, per: { [`${WORKER}.output`]: 1 } });
+  expect(warningsOf(TEAM)).toContain('read the output of all the copies before it: Reviewer.');
+  expect(choiceOf(team, WORKER, READS).chosen).toEqual(['No']);
+  expect(choose(team, 'Reviewer', READS, 'No').nodes.Reviewer.input).toEqual({ base: 1000, per: {} });
+});
+
+it('adds, renames and removes a step of a chain', () => {
+  const checked = withCheckRates(team, 'Reviewer', check);
+  const longer = stored(
+    withName(withName(withStepAfter(checked, 'Reviewer'), 'Step 4', 'Editor'), WORKER, 'Coder'),
+  );
+  expect(longer.nodes.Reviewer).toMatchObject({
+    input: { per: { 'Coder.output': 1 } },
+    next: [{ to: ['Coder'] }, { to: ['Editor'] }],
+  });
+  expect(listPaths(stored(withoutStep(withoutStep(longer, 'Reviewer'), 'Planner')))).toEqual([
+    'Coder Editor',
+  ]);
+  expect(() => withName(longer, 'Editor', 'Coder')).toThrow('not in use');
+  expect(canRemove(importWorkflow('flowchart LR\nn{n} --> a & b'), 'n')).toBe(false);
+});
+
+it('keeps the values of nodes that a new chart names alike', () => {
+  const rated = withCheckRates(
+    withAccuracy(fieldOf(team, 'Planner', 'Time').set('9'), 'Planner', 0.9),
+    'Reviewer',
+    check,
+  );
+  const { workflow, kept } = keepValues(importWorkflow(`${TEAM} --> Writer`), rated);
+  expect(kept).toEqual(['Planner', 'Reviewer']);
+  expect(stored(workflow).nodes).toMatchObject({
+    Planner: { seconds: 9, accuracy: 0.9 },
+    Reviewer: { check, next: [{ to: [WORKER], ifRejected: true }, { to: ['Writer'] }] },
+  });
+});
