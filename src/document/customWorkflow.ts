@@ -1,6 +1,14 @@
 /** Looks at a scenario's workflow. It may be large and is read on every frame, so it is parsed at most once. */
+import { MAX_PINNED_RUNS } from '../content/schema/document.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
 import type { Amount, Workflow } from '../engine/contract/workflow.ts';
+import {
+  findSharedJob,
+  hasAccuracy,
+  hasCopies,
+  modelOf,
+  type StrongFor,
+} from '../engine/contract/workflowRates.ts';
 
 /** The JSON of the user's own workflow, or an empty text. */
 export const customWorkflowOf = ({
@@ -15,30 +23,90 @@ const hasOwnSpread = (time?: Amount): boolean =>
   typeof time === 'object' &&
   (time.variation !== undefined || Boolean(time.noise?.length) || Boolean(time.noiseByRun?.flat().length));
 
-function findOverridden({ nodes, holdsFor = {} }: Workflow): string[] {
-  const billed = Object.values(nodes).filter(({ input, output }) => input || output);
-  const timed = Object.values(nodes).filter(({ seconds }) => seconds);
+/** The parameters that only a workflow with two models has, and those that also need an accuracy. */
+const MODEL_KEYS = ['strongPrice', 'strongTime'];
+const ACCURACY_KEYS = ['strongFor', 'correlation'];
+
+interface WorkflowFacts {
+  /** The parameters that are not offered: every node has a value of its own in their place, or they could have no effect. */
+  overriddenKeys: readonly string[];
+  /** The options of `strongFor` that name a role which the workflow lacks. */
+  idleRoles: readonly StrongFor[];
+  hasAccuracy: boolean;
+  /** The idealization that its success depends on most. */
+  assumption?: string;
+}
+
+const WITHOUT_RATES: WorkflowFacts = {
+  overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS],
+  idleRoles: [],
+  hasAccuracy: false,
+};
+
+function findOverridden(workflow: Workflow): string[] {
+  const nodes = Object.values(workflow.nodes);
+  const billed = nodes.filter(({ input, output }) => input || output);
+  const timed = nodes.filter(({ seconds }) => seconds);
   const hasOwnPrices = billed.length > 0 && billed.every(({ price }) => price !== undefined);
   const hasOwnSpreads = timed.length > 0 && timed.every(({ seconds }) => hasOwnSpread(seconds));
+  const hasTwoModels = hasAccuracy(workflow) || nodes.some(({ model }) => model === 'strong');
   return [
     ...(hasOwnPrices ? ['inputPrice', 'outputPrice'] : []),
     ...(hasOwnSpreads ? ['variation'] : []),
-    ...Object.keys(holdsFor),
+    ...(hasTwoModels ? [] : MODEL_KEYS),
+    ...(hasAccuracy(workflow) ? [] : ACCURACY_KEYS),
+    ...Object.keys(workflow.holdsFor ?? {}),
   ];
 }
 
-let latest: { graph: string; keys: string[] } = { graph: '', keys: [] };
-
-/** The parameters that are not offered: every node has a value of its own in their place, or the workflow fixes them. */
-export function listOverriddenKeys(environment: Choice): readonly string[] {
-  const graph = customWorkflowOf({ environment });
-  if (!graph) return [];
-  if (graph !== latest.graph)
-    try {
-      latest = { graph, keys: findOverridden(JSON.parse(graph)) };
-    } catch {
-      // The engine says what is wrong with a workflow that is being edited.
-      latest = { graph, keys: [] };
-    }
-  return latest.keys;
+function findIdleRoles(workflow: Workflow): StrongFor[] {
+  const nodes = Object.values(workflow.nodes);
+  const roles: StrongFor[] = ['planner', 'workers', 'reviewer'];
+  const idle = roles.filter((role) => nodes.every((node) => modelOf(node, role) === 'cheap'));
+  if (idle.includes('planner') || idle.includes('reviewer')) idle.push('both');
+  return findSharedJob(workflow) ? idle : [...idle, 'alone'];
 }
+
+function findAssumption({ nodes }: Workflow): string | undefined {
+  const copied = Object.values(nodes).find((node) => node.accuracy !== undefined && hasCopies(node));
+  const isChecked = Object.values(nodes).some(({ check }) => check);
+  if (isChecked && copied?.work === 'total')
+    return 'Assumes that a job’s parts fail independently, so that only a wrong part is redone. This flatters wide, reviewed teams.';
+  return isChecked || copied
+    ? 'Assumes that attempts at one task fail independently, apart from its difficulty.'
+    : undefined;
+}
+
+function readFacts(graph: string): WorkflowFacts {
+  try {
+    const workflow: Workflow = JSON.parse(graph);
+    const isRated = hasAccuracy(workflow);
+    return {
+      overriddenKeys: findOverridden(workflow),
+      idleRoles: findIdleRoles(workflow),
+      hasAccuracy: isRated,
+      assumption: isRated ? findAssumption(workflow) : undefined,
+    };
+  } catch {
+    // The engine says what is wrong with a workflow that is being edited.
+    return WITHOUT_RATES;
+  }
+}
+
+/** Compared runs may each have a workflow of their own. */
+const factsByGraph = new Map<string, WorkflowFacts>();
+
+/** Undefined for another environment. */
+export function workflowFactsOf(environment: Choice): WorkflowFacts | undefined {
+  if (environment.id !== 'workflow') return undefined;
+  const graph = customWorkflowOf({ environment });
+  if (!graph) return WITHOUT_RATES;
+  if (factsByGraph.size > MAX_PINNED_RUNS + 1) factsByGraph.clear();
+  const facts = factsByGraph.get(graph) ?? readFacts(graph);
+  factsByGraph.set(graph, facts);
+  return facts;
+}
+
+/** Whether the scenario is a workflow whose runs are right or wrong. */
+export const isRatedWorkflow = ({ environment }: Scenario): boolean =>
+  workflowFactsOf(environment)?.hasAccuracy ?? false;

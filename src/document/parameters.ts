@@ -12,7 +12,7 @@ import {
 import { integer, type Param, type Value } from '../engine/contract/params.ts';
 import { type FindModule, profileOf } from '../engine/contract/profile.ts';
 import type { Choice, Scenario, SingleFamily } from '../engine/contract/scenario.ts';
-import { listOverriddenKeys } from './customWorkflow.ts';
+import { workflowFactsOf } from './customWorkflow.ts';
 import { type Family, isListFamily } from './family.ts';
 
 export { type Family, isListFamily } from './family.ts';
@@ -131,7 +131,7 @@ export const isSameParam = (a: Param | undefined, b: Param | undefined): boolean
 /** The parameters of a module that apply with its current settings. */
 export function parametersOf({ path, choice, description: { params } }: ScenarioModule): Parameter[] {
   const valueOf = (key: string): Value => choice[key] ?? params[key]?.default;
-  const overridden = listOverriddenKeys(choice);
+  const overridden = workflowFactsOf(choice)?.overriddenKeys ?? [];
   function applies([key, param]: [string, Param]): boolean {
     if (overridden.includes(key)) return false;
     // A superseded parameter is shown only in a scenario that still uses it.

@@ -10,6 +10,8 @@ export interface Score {
   lack?: string;
   /** The work that the mean leaves out, if that is much: "79% of requests fail". */
   leftOut?: string;
+  /** The means, over the same runs, of the metrics that the measure is stated with. */
+  beside?: readonly { label: string; figure: string }[];
   /** For the winner: "Faster", "Cheaper" or "Better", or among more than two "Fastest", "Cheapest" or "Best". */
   mark?: string;
 }

@@ -36,6 +36,7 @@ export { sharedNotebookExamples } from './sharedNotebook.ts';
 export { sharedQLearningExamples } from './sharedQLearning.ts';
 export { smallWorldExamples } from './smallWorld.ts';
 export { specialistExamples } from './specialists.ts';
+export { strongModelExamples } from './strongModel.ts';
 export { subagentCostExamples } from './subagentCost.ts';
 export { talkExamples } from './talk.ts';
 export { teamDesignExamples } from './teamDesigns.ts';

@@ -16,7 +16,7 @@ const compareLatency = unlessMissing(
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'llm-relay',
-    listing: { chapter: 'teams', more: 2, lesson: 'more-agents' },
+    listing: { chapter: 'teams', more: 3, lesson: 'more-agents' },
     title: 'A relay that loses content',
     question: 'How much survives a chain of rewrites?',
     description:

@@ -30,7 +30,7 @@ const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
 export const attemptExamples: Example[] = defineExamples([
   {
     id: 'cheap-or-strong',
-    listing: { chapter: 'teams', more: 3, lesson: 'attempts' },
+    listing: { chapter: 'teams', more: 4, lesson: 'attempts' },
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
@@ -91,7 +91,7 @@ export const attemptExamples: Example[] = defineExamples([
   },
   {
     id: 'debate-or-vote',
-    listing: { chapter: 'teams', more: 4, lesson: 'attempts' },
+    listing: { chapter: 'teams', more: 5, lesson: 'attempts' },
     title: 'Debate against voting with equal calls',
     question: 'Is debate better than voting, call for call?',
     description:

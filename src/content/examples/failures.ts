@@ -116,7 +116,7 @@ export const failureExamples: Example[] = defineExamples([
   },
   {
     id: 'turned',
-    listing: { chapter: 'teams', more: 7, lesson: 'trust' },
+    listing: { chapter: 'teams', more: 8, lesson: 'trust' },
     title: 'Prompt injection in a team',
     question: 'Does prompt injection spread through a team?',
     description:

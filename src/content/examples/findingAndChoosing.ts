@@ -57,7 +57,7 @@ function explainChecker({ designs: [checker, voters], at }: Finding): Evidence {
 export const findingAndChoosingExamples = defineExamples([
   {
     id: 'finding-and-choosing',
-    listing: { chapter: 'teams', card: 4, lesson: 'attempts' },
+    listing: { chapter: 'teams', more: 1, lesson: 'attempts' },
     source: 'Brown et al. (2024)',
     title: 'Finding an answer is easier than choosing it',
     question: 'Is a checker worth more than a vote?',

@@ -67,7 +67,7 @@ function explainHandoffs({ designs: [group, single] }: Finding): Evidence {
 export const sequentialTaskExamples = defineExamples([
   {
     id: 'sequential-task',
-    listing: { chapter: 'teams', more: 1, lesson: 'more-agents' },
+    listing: { chapter: 'teams', more: 2, lesson: 'more-agents' },
     source: 'Kim et al. (2025)',
     title: 'A team that loses state at handoffs',
     question: 'What if handoffs lose track of the task?',

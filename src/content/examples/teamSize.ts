@@ -20,7 +20,7 @@ function wordSize(finding: CardFinding): Wording {
 export const teamSizeExamples: Example[] = defineExamples([
   {
     id: 'how-many',
-    listing: { chapter: 'teams', more: 8, lesson: 'more-agents' },
+    listing: { chapter: 'teams', more: 9, lesson: 'more-agents' },
     title: 'Team size, with a deadline and a budget',
     question: 'How many agents does it take?',
     description:

@@ -4,6 +4,7 @@ import { meanOf } from '../../analysis/statistics/interval.ts';
 import { familyAt } from '../../document/options.ts';
 import { findParameter } from '../../document/parameters.ts';
 import type { ScalingSetup } from '../points/setup.ts';
+import { costAxisOf } from '../points/studies.ts';
 
 export const SENT = 'world.sent';
 const BYTES = 'world.bytes';
@@ -40,10 +41,16 @@ interface Spending {
 
 /** The metrics that could be the price, in the order of preference. */
 export function listPrices({ measure, variants }: ScalingSetup): Price[] {
-  return (measure.metric === SENT ? TIMES : PRICES).flatMap(({ metric, label }) => {
-    const found = variants[0].plan.metrics.find(({ id }) => id === metric && id !== measure.metric);
-    return found ? { metric, label, unit: found.unit } : [];
-  });
+  const usual = measure.metric === SENT ? TIMES : PRICES;
+  const cost = costAxisOf(variants[0]);
+  // A cost that the measure declares comes first, unless it has a place among the usual prices.
+  const isOwn = cost && !usual.some(({ metric }) => metric === cost.id);
+  return [...(isOwn ? [{ metric: cost.id, label: cost.label }] : []), ...usual].flatMap(
+    ({ metric, label }) => {
+      const found = variants[0].plan.metrics.find(({ id }) => id === metric && id !== measure.metric);
+      return found ? { metric, label, unit: found.unit } : [];
+    },
+  );
 }
 
 function varies(values: readonly (number | undefined)[]): boolean {

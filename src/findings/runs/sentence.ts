@@ -14,7 +14,7 @@ import { formatReading, formatTime } from '../../document/format.ts';
 import { countedNoun } from './chartMetric.ts';
 import { changeTimes } from './lines.ts';
 import { listAddedFaults, nameSharedFaults } from '../../document/addedFaults.ts';
-import { hasAssumedKinds } from '../../document/customWorkflow.ts';
+import { hasAssumedKinds, isRatedWorkflow } from '../../document/customWorkflow.ts';
 import { runsOf } from '../../document/designs.ts';
 import { changesBeyondControls } from '../../document/differences.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
@@ -67,12 +67,13 @@ export const findEnvironmentStatement = ({
 }: PlaygroundDocument): ResultStatement | undefined =>
   (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
 
-/** Whether the visitor has added a fault, or chosen another network or measure. Any other new module ends the example. */
+/** Whether the visitor has added a fault, or chosen another network or measure, as a workflow's first accuracy does. Any other new module ends the example. */
 function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
   const original = originalOf(document) ?? document;
   const networks = runsOf(original).map(({ scenario }) => scenario.network.id);
   return (
     document.view.scaling?.measure !== original.view.scaling?.measure ||
+    isRatedWorkflow(document.scenario) ||
     !networks.includes(document.scenario.network.id) ||
     listAddedFaults(catalog, document, document).length > 0
   );

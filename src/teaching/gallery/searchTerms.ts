@@ -10,7 +10,8 @@ import type { Searchable } from './ranking.ts';
 
 /** By example, the unlisted questions that it comes nearest to. A listed question has an entry of its own id. */
 export const nearestQuestions: Readonly<Record<string, readonly string[]>> = {
-  'team-designs': ['price', 'my-task'],
+  'team-designs': ['price'],
+  'strong-model': ['my-task'],
   'sequential-task': ['recording'],
   'llm-relay': ['check'],
   'majority-vote': ['redundancy', 'colleagues'],

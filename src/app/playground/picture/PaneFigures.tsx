@@ -86,6 +86,16 @@ export function FurtherFigures({ run, header }: { run: number; header?: PaneFigu
     });
 }
 
+/** The figures that were measured with a compared run's result, and so agree with its curves. */
+function BesideFigures({ run }: { run: number }): ReactNode {
+  const shown = useScores();
+  return shown?.scores?.runs.at(run)?.beside?.map(({ label, figure }) => (
+    <p key={label}>
+      {label} <strong data-stale={shown.isStale}>{figure}</strong>
+    </p>
+  ));
+}
+
 /** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
 export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
   const snapshot = useSnapshot();
@@ -101,6 +111,7 @@ export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
       <div className="playground-figures">
         <CauseNote run={run} />
         {rule && <p>{rule}</p>}
+        <BesideFigures run={run} />
         <FurtherFigures run={run} header={header} />
       </div>
     </>
