@@ -8,6 +8,7 @@ import { findColourPlaces } from './colourPlaces.ts';
 import { designOf, detachCurrentRun, isTicked, runsOf, withRuns } from './designs.ts';
 import { listSettingsToOwn } from './ownSettings.ts';
 import type { Catalog } from './parameters.ts';
+import { findCompoundRow, listRowSettings } from '../content/schema/rows.ts';
 
 /** It must not depend on the view, whose `selected` names a run by its id. */
 function findFreeId(document: PlaygroundDocument): string {
@@ -25,6 +26,11 @@ export const hasAuthorsId = ({ design }: PinnedRun): boolean => design !== undef
 export const hasOwnDesigns = (document: PlaygroundDocument): boolean =>
   document.example === undefined && document.display !== undefined && hasAuthorsId(document);
 
+function listSettingsOf({ display }: PlaygroundDocument, choice: string): string[] {
+  const row = findCompoundRow(display, choice);
+  return row ? listRowSettings(row) : [choice];
+}
+
 /**
  * Completes the identity of the run at a position. A linked run comes to own the settings in which it differs from the
  * designs before it. One of an example's designs keeps what the example contrasts, even if the values have become equal.
@@ -39,7 +45,7 @@ export function completeRun(
   const earlierDesigns = run.linked ? runs.slice(0, position).filter(({ linked }) => linked) : [];
   const own = new Set([
     ...(run.own ?? designOf(document, run)?.own ?? []),
-    ...(isTicked(run) && document.comparison ? [document.comparison.path] : []),
+    ...(isTicked(run) && document.comparison ? listSettingsOf(document, document.comparison.path) : []),
     ...earlierDesigns.flatMap((other) => listSettingsToOwn(catalog, run, other)),
   ]);
   const design = run.design ?? findFreeId(document);

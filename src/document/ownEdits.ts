@@ -13,12 +13,12 @@ import { translateValues } from './sharedSettings.ts';
 /** The row in Compare that a ticked run stands for once it has another scenario. */
 function findRow(
   catalog: Catalog,
-  { comparison }: PlaygroundDocument,
+  { comparison, display }: PlaygroundDocument,
   { option }: PinnedRun,
   scenario: Scenario,
 ): string | undefined {
   if (!comparison || option === undefined) return undefined;
-  const present = optionOf(catalog, scenario, comparison.path);
+  const present = optionOf(catalog, scenario, comparison.path, display);
   return present === readOptionId(option).untuned ? option : present;
 }
 

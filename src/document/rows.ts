@@ -7,7 +7,7 @@ import { type Catalog, findParameter, modulesOf, parametersOf, withValue } from 
 
 type Setting = [path: string, value: RowOption['set'][string]];
 
-export const withOption = (scenario: Scenario, set: RowOption['set']): Scenario =>
+export const withSettings = (scenario: Scenario, set: RowOption['set']): Scenario =>
   Object.entries(set).reduce<Scenario>(
     (changed, [path, value]) =>
       typeof value === 'object' ? { ...changed, [path]: value } : withValue(changed, path, value),
@@ -42,7 +42,7 @@ export function findOptionAt(
 /** False once a parameter of the row has gone with its module. Another module may have a number of the same name. */
 export const fitsScenario = (catalog: Catalog, scenario: Scenario, { options }: Row): boolean =>
   options.every(({ set }) => {
-    const chosen = withOption(scenario, set);
+    const chosen = withSettings(scenario, set);
     return Object.entries(set).every(
       ([path, value]) =>
         typeof value === 'object' ||

@@ -22,6 +22,22 @@ export const findRowSetting = (display: DisplaySettings | undefined, path: strin
 export const setsOneParameter = (row: Row): boolean =>
   row.id.includes('.') && pathsOfRow(row).every((path) => path === row.id);
 
+/** A row that no parameter's menu stands for, and that is therefore a choice of its own in Compare. */
+export function findCompoundRow(display: DisplaySettings | undefined, id: string): Row | undefined {
+  const row = findRow(display, id);
+  return row && !setsOneParameter(row) ? row : undefined;
+}
+
+/** Everything that tells a row's options apart: its paths, and the parameters that its modules set. */
+export const listRowSettings = ({ options }: Row): string[] =>
+  options
+    .flatMap(({ set }) => Object.entries(set))
+    .flatMap(([path, value]) =>
+      typeof value === 'object'
+        ? Object.keys(value).map((key) => (key === 'id' ? path : `${path}.${key}`))
+        : path,
+    );
+
 /**
  * A document's only row, if it sets one parameter. Its options are then the designs that the page compares, with a
  * colour each and a part in the headline.

@@ -1,10 +1,14 @@
 /** For a design that is built from rows: the single change that improves it most without raising its cost. */
+import { sort } from 'd3';
+import { meanOf } from '../../analysis/statistics/interval.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import { withValue } from '../../document/parameters.ts';
 import { isSwitchedOn, switchValue } from '../../document/switches.ts';
-import { isBetter } from '../judge.ts';
-import { rankRemedies, type Remedy } from './remedies.ts';
+import { isBetter, marginOf, type Result } from '../judge.ts';
 import { isComplete, type Trial, type TrialRunner, type TrialSetup } from './trials.ts';
 import { listRowChanges, type SingleChange } from './rowChanges.ts';
+
+const SEEDS_IN_DOUBT = 16;
 
 /** A remedy is worth switching on only against its obstacle. */
 function listRemedyChanges({ catalog, controls, present }: TrialSetup): SingleChange[] {
@@ -17,24 +21,40 @@ function listRemedyChanges({ catalog, controls, present }: TrialSetup): SingleCh
   });
 }
 
-/** Undefined unless a change clearly leads. Every change is run on the curve's seeds, so the curve bears it out. */
+const resultOf = (trial: Trial): Result => ({ ...trial, outcomes: trial.outcomes.map(Number) });
+
+/** Undefined unless a change clearly leads. It must also gain on the curve's own seeds, so that the curve bears it out. */
 export async function findBestChange(
   runner: TrialRunner,
   setup: TrialSetup,
-): Promise<(SingleChange & Remedy) | undefined> {
+): Promise<SingleChange | undefined> {
   const { present, rules, cost } = setup;
+  const run = (scenarios: readonly Scenario[], seeds: number): Promise<(Trial | undefined)[]> =>
+    Promise.all(scenarios.map((scenario) => setup.run(runner, scenario, { seeds })));
   const changes = [...listRowChanges(setup).flat(), ...listRemedyChanges(setup)];
-  const scenarios = [present, ...changes.map(({ scenario }) => scenario)];
-  const [now, ...trials] = await Promise.all(scenarios.map((scenario) => setup.run(runner, scenario)));
+  const [now, ...trials] = await run([present, ...changes.map(({ scenario }) => scenario)], setup.seeds);
   if (!now || !isComplete(now) || rules.isNeutral) return undefined;
-  const resultOf = (trial: Trial) => ({ ...trial, outcomes: trial.outcomes.map(Number) });
+
   const costsMore = ({ means }: Trial): boolean => cost !== undefined && means[cost.id] > now.means[cost.id];
-  const helpful = changes.flatMap((change, i) => {
+  const before = meanOf(resultOf(now).outcomes);
+  function gainOf(trial: Trial): number {
+    const after = meanOf(resultOf(trial).outcomes);
+    return (rules.better === 'more' ? after - before : before - after) - marginOf(after, before, rules);
+  }
+  const gaining = changes.flatMap((change, i) => {
     const trial = trials[i];
-    const helps =
-      trial && isComplete(trial) && !costsMore(trial) && isBetter(resultOf(trial), resultOf(now), rules);
-    return helps ? [{ ...change, trial }] : [];
+    return trial && isComplete(trial) && !costsMore(trial) && gainOf(trial) > 0 ? { change, trial } : [];
   });
-  const best = rankRemedies(helpful, rules).at(0);
-  return helpful.find((change) => change === best);
+  const leads = (trial?: Trial, other?: Trial): boolean =>
+    trial !== undefined &&
+    other !== undefined &&
+    [trial, other].every(isComplete) &&
+    isBetter(resultOf(trial), resultOf(other), rules);
+  for (const { change, trial } of sort(gaining, (one) => -gainOf(one.trial))) {
+    if (leads(trial, now)) return change;
+    // On the curve's few seeds, a large gain under a fault is often still in doubt.
+    const [more, moreNow] = await run([change.scenario, present], Math.max(setup.seeds, SEEDS_IN_DOUBT));
+    if (leads(more, moreNow)) return change;
+  }
+  return undefined;
 }

@@ -1,5 +1,5 @@
 import type { Row } from '../../content/schema/display.ts';
-import { findOption, listUsableRows, withOption } from '../../document/rows.ts';
+import { findOption, listUsableRows, withSettings } from '../../document/rows.ts';
 import type { Candidate, TrialSetup } from './trials.ts';
 
 /** Another option of a row, or a remedy in its other position. */
@@ -13,6 +13,6 @@ export function listRowChanges({ catalog, controls, present }: TrialSetup): Sing
   return listUsableRows(catalog, controls.display, present).map((row) =>
     row.options
       .filter((option) => option !== findOption(catalog, present, row))
-      .map(({ label, set }) => ({ label, scenario: withOption(present, set), action: 'choose', row })),
+      .map(({ label, set }) => ({ label, scenario: withSettings(present, set), action: 'choose', row })),
   );
 }

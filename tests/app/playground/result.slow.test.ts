@@ -8,6 +8,7 @@ import type { PlaygroundDocument } from '../../../src/content/schema/document.ts
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog, findExample, simulate, snapshotAt } from './tweaks.ts';
 import { presetControls } from '../../../src/content/schema/presets.ts';
+import { buildsDesign } from '../../../src/content/schema/rows.ts';
 
 const stateAt = (document: PlaygroundDocument, time: number, ready?: number): string =>
   statePlayhead(catalog, snapshotAt(document, time, ready));
@@ -17,11 +18,13 @@ describe.each(examples)('example $id', (example) => {
 
   it('has a question, a short description and a few controls that include those of Try', () => {
     const { controls = [] } = document.view;
-    expect(question).toMatch(/\?$/);
-    expect(description.length).toBeLessThanOrEqual(120);
     const { display } = document;
+    // A design that the user builds is a task, and has a row for each of its parts.
+    const isDesign = buildsDesign(display);
+    expect(question).toMatch(isDesign ? /^Design / : /\?$/);
+    expect(description.length).toBeLessThanOrEqual(120);
     // The table of switches counts as one control, and so does a menu of presets.
-    expect([3, 4, 5]).toContain(
+    expect(isDesign ? [6] : [3, 4, 5]).toContain(
       controls.length + (display?.obstacles ? 1 : 0) + presetControls(display).length,
     );
     const chosen = display?.presets?.options.find(({ set }) => set === action?.set);

@@ -16,12 +16,19 @@ async function enter(page: Page, name: string, text: string): Promise<void> {
   await page.keyboard.press('Enter');
 }
 
+async function openFromBuild(page: Page): Promise<void> {
+  await page.getByRole('navigation').getByRole('link', { name: 'Build' }).click();
+  await page.getByRole('link', { name: 'How many agents should I run?' }).click();
+}
+
 test('Your system answers, applies a change and takes it back @quick', async ({ playground, page }) => {
   await playground.open('');
-  const link = page.getByRole('navigation').getByRole('link', { name: 'Your system' });
-  await link.click();
+  await openFromBuild(page);
   await expect(headlineOf(page)).toHaveText(OPENING);
-  await expect(link).toHaveAttribute('aria-current', 'page');
+  await expect(page.getByRole('link', { name: 'Build', exact: true })).toHaveAttribute(
+    'aria-current',
+    'page',
+  );
   await expect(curveOf(page)).toContainText('Calculated');
 
   await helpOf(page).getByRole('button', { name: 'Run tests: 2 at once +88%' }).click();
@@ -183,7 +190,7 @@ test('an edited system survives its link, its file, an embed and a visit to an e
   const header = page.getByRole('navigation');
   await header.getByRole('link', { name: 'Playground' }).click();
   await expect(playground.title).toContainText('hidden picture');
-  await header.getByRole('link', { name: 'Your system' }).click();
+  await openFromBuild(page);
   await expect(headlineOf(page)).toHaveText(edited);
 
   await playground.open('playground?example=raft');
@@ -292,7 +299,7 @@ test('pasted rows, an answered question and a quota survive a reload in another 
   await header.getByRole('link', { name: 'Examples' }).click();
   await expect(page.getByRole('heading', { name: 'Examples', level: 1 })).toBeAttached();
   await page.reload();
-  await header.getByRole('link', { name: 'Your system' }).click();
+  await page.getByRole('link', { name: 'Your system', exact: true }).click();
   await expect(headlineOf(page)).toContainText('about 5.1 h');
   await expect(page.getByRole('list', { name: 'Steps' })).toContainText(/assumed to vary.*resets after 5 h/);
 });
@@ -346,7 +353,7 @@ test.describe('on a phone', () => {
     tag: '@all',
   }, async ({ playground, page, lab }) => {
     await playground.open('');
-    await page.getByRole('navigation').getByRole('link', { name: 'Your system' }).click();
+    await openFromBuild(page);
     const picture = page.locator('.playground-view canvas').first();
     for (const part of [
       headlineOf(page),

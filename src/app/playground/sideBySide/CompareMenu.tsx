@@ -20,10 +20,16 @@ function ChoiceItem({ choice }: { choice: SystemChoice }): ReactNode {
   const controller = useController();
   const { path, label, options } = choice;
   const [present, ...names] = useMemo(() => {
-    const { catalog } = controller.state;
+    const {
+      catalog,
+      document: { display },
+    } = controller.state;
     const settings = currentSettings(controller.state);
-    const scenarios = [settings, ...options.map(({ id }) => withOption(catalog, settings, path, id))];
-    return scenarios.map((scenario) => nameOption(catalog, scenario, path));
+    const scenarios = [
+      settings,
+      ...options.map(({ id }) => withOption(catalog, settings, path, id, { display })),
+    ];
+    return scenarios.map((scenario) => nameOption(catalog, scenario, path, display));
   }, [controller, path, options]);
   return (
     <MenuItem

@@ -1,6 +1,6 @@
 import type { Row, RowOption } from '../../../content/schema/display.ts';
 import { findComparedRow } from '../../../content/schema/rows.ts';
-import { withOption } from '../../../document/rows.ts';
+import { withSettings } from '../../../document/rows.ts';
 import type { PlaygroundController } from './controller.ts';
 import { revealSettings } from './pinning.ts';
 
@@ -11,5 +11,5 @@ export function chooseOption(controller: PlaygroundController, row: Row, { set }
   if (findComparedRow(controller.state.document.display) && typeof value !== 'object')
     return controller.setParameter(row.id, value);
   revealSettings(controller, Object.keys(set));
-  return controller.restart((settings) => withOption(settings, set), { view: { row: row.id } });
+  return controller.restart((settings) => withSettings(settings, set), { view: { row: row.id } });
 }

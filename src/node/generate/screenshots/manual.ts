@@ -69,6 +69,13 @@ const pictures: Record<string, Arrange> = {
     await playground.type('Agents', '12');
     await playground.seek(0.3);
   },
+  'design-a-team': async (playground, page) => {
+    await page.setViewportSize(README_WINDOW);
+    await playground.open('playground?example=design-a-team');
+    for (const option of ['Gossip', 'Specialists']) await playground.click(option);
+    await playground.seek(0.5);
+    await page.getByRole('button', { name: /^Try:/ }).waitFor();
+  },
   compare: async (playground, page) => {
     await page.setViewportSize(README_WINDOW);
     await playground.open('playground?example=hidden-picture&compare=topology');
