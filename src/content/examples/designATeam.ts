@@ -4,6 +4,7 @@ import { defineExamples } from './define.ts';
 import { answerDesign } from './designATeamResult.ts';
 
 const CRASHES = 'faults.0.enabled';
+const READING = 'environment.readSeconds';
 
 function rowOfParameter(key: 'roles' | 'rule' | 'models'): Row {
   const id = `environment.${key}`;
@@ -115,11 +116,16 @@ export const designATeamExamples = defineExamples([
     mainFigure: 'environment.output',
     figures: ['environment.failed', 'environment.cost'],
     labels: {
-      'environment.output': 'Tasks solved a second',
+      'environment.output': 'Solved a second',
       'environment.failed': 'Failed',
       'environment.cost': 'Cost a second',
     },
-    sliderStops: { agents: [1, 2, 4, 8, 16, 24, 32, 48, 64] },
+    sliderStops: {
+      agents: [1, 2, 4, 8, 16, 24, 32, 48, 64],
+      // The two assumptions that decide most comparisons, as the rows of When?.
+      [READING]: [0, 0.01, 0.04, 0.1, 0.2, 0.5],
+      'environment.overlap': [0, 0.25, 0.5, 0.75, 1],
+    },
     stillAt: 20,
     slidersReplayFrom: 0,
     scenario: {
@@ -139,7 +145,9 @@ export const designATeamExamples = defineExamples([
       controls: ['agents', ...teamRows.map(({ id }) => id)],
       row: communication.id,
       scaling: { measure: 'output', axes: 'linear' },
-      mapRows: 'environment.readSeconds',
+      mapRows: READING,
+      // The figures then cover the whole run, as the bar of time and the curve do.
+      window: 0,
       pace: 2,
       start: 10,
       duration: 60,

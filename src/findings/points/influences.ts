@@ -22,6 +22,7 @@ function listDeclared({ catalog, document, measure, variants }: ScalingSetup): (
     ...(measure.mechanisms ?? []).map(({ against }) => against),
     plan.work?.path,
     ...presetPaths(document.display),
+    ...Object.keys(document.display?.sliderStops ?? {}),
     ...others.flatMap((other) =>
       scenarioDifferences(catalog, scenario, other.scenario).map(({ path }) => path),
     ),

@@ -62,7 +62,7 @@ async function walk(
     expect(await sidewaysOverflow(page), title).toBe(0);
     expect(await fontSizeOf(page), title).toBeGreaterThanOrEqual(minFontSize);
   }
-  await expect(page.getByRole('link', { name: 'Compare designs yourself' })).toBeVisible();
+  await expect(page.getByRole('link', { name: 'Design a team yourself' })).toBeVisible();
   await expect(page.getByRole('alert')).toHaveCount(0);
 }
 

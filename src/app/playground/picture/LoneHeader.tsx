@@ -8,6 +8,7 @@ import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
 import { FurtherFigures, useHeaders } from './PaneFigures.tsx';
+import { buildsDesign } from '../../../content/schema/rows.ts';
 
 /** A run without a name of its own is named after its main module. */
 function useRunName(): string {
@@ -23,11 +24,14 @@ function useRunName(): string {
 export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
   const runName = useRunName();
   const figure = useHeaders()(0);
+  const { display, name, pinned } = usePlayground('document');
+  // Its rows say what it is, and its figures need the room.
+  const isOnlyDesign = buildsDesign(display) && name === undefined && pinned.length === 0;
   const runStyle = useRunStyle();
   useImperativeHandle(ref, () => ({ run: 0, runName, header: figure }));
   return (
     <div className="playground-lone-header" style={runStyle(0)}>
-      <span className="playground-run-name">{runName}</span>
+      {!isOnlyDesign && <span className="playground-run-name">{runName}</span>}
       <LargeFigure figure={figure} />
       <div className="playground-lone-figures">
         <FurtherFigures run={0} header={figure} />

@@ -494,7 +494,6 @@ export const whenAndWhy: BuiltInLesson = {
       { label: 'Design a team yourself', url: '#playground?example=design-a-team' },
       { label: 'Find a hidden cause yourself', url: '#lessons/find-the-cause' },
       { label: 'Try it on your own system', url: '#your-system' },
-      { label: 'Compare designs yourself', url: '#playground?example=hidden-picture&compare=topology' },
       { label: 'How far can you trust this?', url: 'help:introduction#how-far-to-trust-it' },
     ],
     sources: [

@@ -226,7 +226,7 @@ function drawBars(surface: Surface, layout: ChartLayout, series: ChartSeries, co
 
 function weightOf({ faint, isThin, decoration, isFaded }: ChartSeries): { width: number; opacity?: number } {
   if (faint) return { width: 1, opacity: 0.55 };
-  if (isThin) return { width: 1.25 };
+  if (isThin) return { width: 1.5 };
   return { width: decoration ? 2.5 : 3.25, opacity: isFaded ? FADED_OPACITY : undefined };
 }
 
