@@ -16,6 +16,7 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
   const hash = useMemo(() => stageLink({ playground, question }), [playground, question]);
   const catalog = useCatalog();
   const title = catalog && playground ? headingOf(catalog, playground).title : capture.title;
+  const measured = playground?.view.measured;
   return (
     <div className="share-form">
       <StageOptions
@@ -28,6 +29,12 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
       )}
       {playground?.view.unrunProgram && (
         <p className="muted">Your edits in the Code tab are included, as text that has not run.</p>
+      )}
+      {measured && (
+        <p className="share-warning">
+          The link and the files hold your data from {measured.name}: the columns{' '}
+          {new Intl.ListFormat('en-GB').format(measured.columns.map((name) => `“${name}”`))}, and no others.
+        </p>
       )}
       <ShareLinks title={title} hash={hash} documents={[playground]} options={stage} />
     </div>

@@ -1,12 +1,11 @@
 import { Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import type { HeaderSlots } from '../common/HeaderActions.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
 import { openHelp, openSearch, openYourWork } from '../common/store/dialogs.ts';
-import { lastPlaygroundHash, placesStore, type SectionId } from '../common/store/route.ts';
+import { placesStore, type SectionId } from '../common/store/route.ts';
 import type { SlotRefs } from '../common/useSlots.ts';
 import { sections } from './sections.ts';
 
@@ -25,14 +24,11 @@ interface Entry {
 
 /** Your system runs in the Playground, but belongs to Build, so the Playground's link returns to the other work. */
 function useEntries(current: SectionId): Entry[] {
-  const latest = useStore(lastPlaygroundHash);
-  const { yourSystem, other } = useStore(placesStore);
-  const isYourSystem = latest === yourSystem || latest === YOUR_SYSTEM_LINK;
-  const marked = current === 'playground' && isYourSystem ? 'build' : current;
-  const playground = isYourSystem ? other : latest;
+  const { other, latest } = useStore(placesStore);
+  const marked = current === 'playground' && latest === 'yourSystem' ? 'build' : current;
   return sections.map(({ id, label, home = id }) => ({
     label,
-    hash: id === 'playground' ? playground : home,
+    hash: id === 'playground' ? other : home,
     isCurrent: id === marked,
     staysOnPhone: id === 'build' || undefined,
   }));

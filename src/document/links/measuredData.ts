@@ -8,7 +8,6 @@ import { MAX_MEASUREMENT_ROWS, pairsOf } from '../../input/measurements/table.ts
 import { plainScenario } from '../../engine/contract/demo.ts';
 import type { MeasuredData, PlaygroundDocument } from '../../content/schema/document.ts';
 import type { FieldRule } from './fields.ts';
-import { encodeLink } from './link.ts';
 
 const kinds: readonly MeasuredData['kind'][] = ['rate', 'time', 'latency', 'cost', 'score'];
 
@@ -83,4 +82,6 @@ export const measuredDocument = (measured: MeasuredData): PlaygroundDocument => 
   view: { main: 'scaling', measured, ...(hasNarrowRange(measured) && { scaling: { axes: 'linear' } }) },
 });
 
-export const measuredDataLink = (measured: MeasuredData): string => encodeLink(measuredDocument(measured));
+/** Whether a document was made only to show its table, whatever has become of the team that goes with it. */
+export const isTableDocument = ({ scenario: { title }, view }: PlaygroundDocument): boolean =>
+  view.measured !== undefined && title === view.measured.name;

@@ -4,7 +4,6 @@ import { type ModelReport, UNNAMED_MODEL } from '../../analysis/attempts/report.
 import { plainScenario } from '../../engine/contract/demo.ts';
 import { teamNetwork } from '../../content/examples/teamSettings.ts';
 import type { MeasuredData, PlaygroundDocument } from '../../content/schema/document.ts';
-import { encodeLink } from '../../document/links/link.ts';
 
 const CENTS_PER_DOLLAR = 100;
 
@@ -70,5 +69,3 @@ export function fittedDocument(report: ModelReport): PlaygroundDocument {
     },
   };
 }
-
-export const fittedModelLink = (report: ModelReport): string => encodeLink(fittedDocument(report));

@@ -6,10 +6,8 @@ import { lawSeries } from '../../../src/app/playground/scaling/draw/series.ts';
 import { measuredCurve } from '../../../src/app/playground/scaling/measured.ts';
 import { chartTable, describeChart, describeValue } from '../../../src/app/views/charts/draw/describe.ts';
 import { layOutChart } from '../../../src/app/views/charts/draw/layout.ts';
-import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { unpackJson } from '../../../src/document/links/packedJson.ts';
 import { measuredDataRule } from '../../../src/document/links/measuredData.ts';
-import { fittedModelLink } from '../../../src/extras/traces/fittedAttempts.ts';
+import { fittedDocument } from '../../../src/extras/traces/fittedAttempts.ts';
 import { evaluate, generators } from './generators.ts';
 
 const truth = evaluate(generators['a fifth of the tasks impossible'], {
@@ -34,7 +32,7 @@ it('words pass@n as a range that holds the truth', () => {
 });
 
 it('hands the Playground only that range', () => {
-  const { measured } = (unpackJson(fittedModelLink(report).split('.')[1]) as PlaygroundDocument).view;
+  const { measured } = fittedDocument(report).view;
   expect(measuredDataRule.accepts(measured)).toBe(true);
   expect(measured?.forecast?.at(-1)).toEqual({
     n: 64,

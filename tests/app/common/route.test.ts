@@ -7,7 +7,7 @@ const { navigate, replaceHash, routeStore, startRouting } = await import(
 );
 vi.resetModules();
 
-const address = { hash: '' };
+const address = { hash: '', href: 'https://example.org/' };
 const listeners: Record<string, () => void> = {};
 const dispatchHashChange = (): void => listeners.hashchange();
 
@@ -16,7 +16,7 @@ afterAll(() => void vi.useRealTimers());
 
 beforeEach(() => {
   address.hash = '#playground?example=finance';
-  const write = (_state: unknown, _title: string, hash: string) => (address.hash = hash);
+  const write = (_state: unknown, _title: string, hash = address.hash) => (address.hash = hash);
   vi.stubGlobal('location', address);
   vi.stubGlobal('history', { pushState: write, replaceState: write });
   vi.stubGlobal('addEventListener', (type: string, listener: () => void) => (listeners[type] = listener));
@@ -88,31 +88,20 @@ it('drops a waiting write when a link is followed', () => {
   expect(address.hash).toBe('#playground?example=raft');
 });
 
-it('repeats a write that the browser has refused', () => {
-  vi.spyOn(history, 'replaceState').mockImplementationOnce(refuse);
+const refusals = [
+  ['with an error', refuse],
+  ['silently', () => {}],
+] as const;
+
+it.each(refusals)('repeats a write that the browser has refused %s', (_how, refusal) => {
+  vi.spyOn(history, 'replaceState').mockImplementationOnce(refusal);
   replaceHash('v1.refused');
   vi.advanceTimersByTime(1000);
   expect(address.hash).toBe('#v1.refused');
 });
 
-it('leaves the address alone once a reload has begun, and writes it if the page stays', () => {
-  listeners.beforeunload();
-  replaceHash('v1.late', false, 'item');
-  vi.advanceTimersByTime(3000);
-  expect(address.hash).toBe('#playground?example=finance');
-  vi.advanceTimersByTime(3000);
-  expect(address.hash).toBe('#v1.late');
-});
-
-it.each(['pointerdown', 'keydown'])('writes at once if a %s shows that the user has stayed', (type) => {
-  listeners.beforeunload();
-  listeners[type]?.();
-  replaceHash('v1.stayed');
-  expect(address.hash).toBe('#v1.stayed');
-});
-
-it('navigates as a link does when the browser refuses a new entry', () => {
-  vi.spyOn(history, 'pushState').mockImplementationOnce(refuse);
+it.each(refusals)('navigates as a link does when the browser refuses a new entry %s', (_how, refusal) => {
+  vi.spyOn(history, 'pushState').mockImplementationOnce(refusal);
   navigate('lessons');
   expect(address.hash).toBe('#lessons');
 });

@@ -1,4 +1,5 @@
 import { setMaxListeners } from 'node:events';
+import { randomLcg } from 'd3';
 import { beforeEach, describe, expect, it, vi } from 'vitest';
 import { saveInOtherTab, settle, stubBrowser, withFullStorage, writeInOtherTab } from '../fakeBrowser.ts';
 
@@ -170,23 +171,27 @@ it('keeps an exercise’s draft when the editor has been filled with another pro
   expect([sourceOf('a'), findEarlierSource(work.store.getState(), 'a')]).toEqual(['starter ', 'mine']);
 });
 
-it('adopts a former record once, and keeps both if an earlier release writes it again', async () => {
+it('adopts a former record once, also if the page closed before it could remove the record', async () => {
   const former = 'murmuration.program-draft.a';
-  const sourcesAfter = async (source: string) => {
-    localStorage.setItem(former, JSON.stringify(draft(source)));
-    return [...(await load()).work.store.getState().values()].map((one) => one.source).toSorted();
-  };
-  expect(await sourcesAfter('old')).toEqual(['old']);
-  expect(localStorage.getItem(former)).toBeNull();
-  expect(await sourcesAfter('old')).toEqual(['old']);
-  expect(await sourcesAfter('written again')).toEqual(['old', 'written again']);
+  for (let visit = 0; visit < 2; visit++) {
+    localStorage.setItem(former, JSON.stringify(draft('old')));
+    expect([...(await load()).work.store.getState().values()]).toMatchObject([{ source: 'old' }]);
+    expect(localStorage.getItem(former)).toBeNull();
+  }
 });
 
-it('does not bring back what a tab of release 0.15 has erased', async () => {
-  (await load()).work.save('a', draft('first'));
-  localStorage.removeItem(KEY);
-  window.dispatchEvent(Object.assign(new Event('storage'), { key: KEY }));
-  expect((await load()).rows()).toEqual([]);
+it('finds the relations that earlier releases kept in ids', async () => {
+  saveInOtherTab('progress', 'my-lesson.2', { step: 0, answers: {}, solved: {} });
+  for (const id of ['exercise-my-lesson.2-first-step', 'exercise-my-lesson.2-first-step~x', 'a~y'])
+    saveInOtherTab('program', id, draft(id));
+  expect(
+    [...(await load()).itemStore.getState().values()].map(({ owner, earlierOf }) => [owner, earlierOf]),
+  ).toEqual([
+    [undefined, 'a'],
+    ['my-lesson.2', undefined],
+    ['my-lesson.2', 'exercise-my-lesson.2-first-step'],
+    [undefined, undefined],
+  ]);
 });
 
 async function loadLearners() {
@@ -232,19 +237,13 @@ describe('after a crash', () => {
     expect((await load()).sourceOf('a')).toBe(source);
   });
 
-  it('a deletion stays, and so does what a tab of release 0.15 has written', async () => {
+  it('a deletion stays', async () => {
     const { work } = await load();
     work.save('a', draft('first'));
     const onDisk = localStorage.getItem(KEY) ?? '';
     work.remove('a');
     localStorage.setItem(KEY, onDisk);
     expect((await load()).rows()[0].item.deletedAt).toBeDefined();
-    // That release changes neither `revision` nor `writtenAt` when it restores an item.
-    localStorage.setItem(
-      KEY,
-      JSON.stringify({ ...JSON.parse(localStorage.getItem(KEY) ?? ''), deletedAt: undefined }),
-    );
-    expect((await load()).sourceOf('a')).toBe('first');
   });
 
   it('the latest learner goes on, and the next one is new', async () => {
@@ -302,46 +301,18 @@ describe('a read that fails', () => {
 describe('the file of Download all', () => {
   async function loadWithArchive() {
     const page = await load();
-    const { openArchive, packItems } = await import('../../../src/app/common/store/work/archive.ts');
-    const pack = async () => (await packItems([...page.itemStore.getState().values()])).text;
-    return { ...page, pack, open: (text: string) => openArchive(new File([text], 'your.work.json')) };
-  }
-
-  it('never overwrites a newer item, and keeps an older one under Deleted', async () => {
-    const { work, pack, open, sourceOf, rows, writeItem } = await loadWithArchive();
-    work.save('a', draft('first'));
-    const [older, { item }] = [await pack(), rows()[0]];
-    work.save('a', draft(large));
-    const newer = await pack();
-    await open(older);
-    expect([sourceOf('a'), rows().length]).toEqual([large, 1]);
-    await writeItem(item);
-    await open(newer);
-    await open(newer);
-    expect(sourceOf('a')).toBe(large);
-    expect(rows().filter((row) => row.item.deletedAt)).toMatchObject([
-      { item: { body: { source: 'first' } } },
-    ]);
-  });
-
-  it('keeps another browser’s learner apart from this one’s, with their exercises', async () => {
-    const { open, itemStore } = await loadWithArchive();
-    const fileOf = (createdAt: number) => {
-      const header = { title: '', createdAt, updatedAt: createdAt, revision: createdAt, body: {} };
-      const items = [
-        { ...header, kind: 'progress', id: 'raft' },
-        { ...header, kind: 'program', id: 'exercise-raft-1' },
-      ];
-      return JSON.stringify({ format: 'murmuration-work', version: 1, items });
+    const { packItems } = await import('../../../src/app/common/store/work/archive.ts');
+    const { openArchive } = await import('../../../src/app/shell/work/store/openArchive.ts');
+    const { listWork } = await import('../../../src/app/shell/work/store/rows.ts');
+    const all = () => [...page.itemStore.getState().values()];
+    return {
+      ...page,
+      all,
+      titles: () => listWork(page.itemStore.getState()).map(({ title }) => title),
+      pack: async () => (await packItems(all())).text,
+      open: (text: string) => openArchive(new File([text], 'your.work.json')),
     };
-    for (const createdAt of [1, 2, 2]) await open(fileOf(createdAt));
-    expect([...itemStore.getState().values()].map(({ id }) => id)).toEqual([
-      'raft',
-      'exercise-raft-1',
-      'raft.2',
-      'exercise-raft.2-1',
-    ]);
-  });
+  }
 
   const fileOf = (...items: object[]) =>
     JSON.stringify({
@@ -355,62 +326,84 @@ describe('the file of Download all', () => {
     body: { step: 0, answers: { 1: 0 }, solved: {}, name },
     ...header,
   });
+  const program = (source: string, id = 'a') => ({ kind: 'program', id, body: draft(source) });
+  const scenario = (agents: number, id = 'a') => ({ kind: 'scenario', id, body: { scenario: { agents } } });
 
-  it('keeps apart two learners who began in release 0.14', async () => {
-    const { open, itemStore } = await loadWithArchive();
-    const theirs = fileOf(learner('Student 2', { writtenAt: Date.now() + 1000 }));
-    for (const text of [fileOf(learner('Student 1')), theirs, theirs]) await open(text);
-    expect([...itemStore.getState().values()]).toMatchObject([
-      { body: { name: 'Student 1' } },
-      { body: { name: 'Student 2' } },
-    ]);
-  });
-
-  it('continues a learner who comes back from a shared computer', async () => {
-    const { open, findItem } = await loadWithArchive();
-    await open(fileOf(learner('At home', { createdAt: 2 })));
-    await open(fileOf(learner('In the lab', { id: 'raft.2', createdAt: 2, revision: 2 })));
-    expect(findItem('progress', 'raft')).toMatchObject({ body: { name: 'In the lab' } });
-    expect(findItem('progress', 'raft.2')).toBeUndefined();
-  });
-
-  it('does not give a learner the code that another has only typed', async () => {
-    const { open, sourceOf } = await loadWithArchive();
-    const exercise = (createdAt: number, source: string) => ({
-      kind: 'program',
-      id: 'exercise-raft-1',
-      createdAt,
-      body: draft(source),
-    });
-    await open(fileOf(learner('', { createdAt: 1, tag: 'minor' }), exercise(1, 'mine')));
-    await open(fileOf(learner('Student 2', { createdAt: 2 }), exercise(2, 'theirs')));
-    expect(['exercise-raft-1', 'exercise-raft.2-1'].map(sourceOf)).toEqual(['mine', 'theirs']);
-  });
-
-  it('keeps a program’s replaced scenario, with the program under Deleted', async () => {
-    const { open, rows, findItem } = await loadWithArchive();
-    const program = { kind: 'program', id: 'a', body: draft('code') };
-    for (const revision of [1, 2])
-      await open(fileOf(program, { kind: 'scenario', id: 'a', revision, body: { scenario: { revision } } }));
-    const scenarios = rows().map(({ item }) => [
-      Boolean(item.deletedAt),
-      findItem('scenario', item.id)?.body,
-    ]);
-    expect(scenarios).toEqual([
-      [false, { scenario: { revision: 2 } }],
-      [true, { scenario: { revision: 1 } }],
-    ]);
-  });
-
-  it.each([{ deletedAt: 5 }, { body: null }])(
-    'takes nothing away with an item that has %o',
-    async (change) => {
-      const { work, open, rows, sourceOf } = await loadWithArchive();
-      work.save('a', draft('mine'));
-      await open(fileOf({ ...rows()[0].item, writtenAt: Date.now() + 1000, ...change }));
-      expect(sourceOf('a')).toBe('mine');
+  it.each([1, Date.now() * 2])(
+    'keeps another version of revision %i beside this one, once',
+    async (revision) => {
+      const { work, open, sourceOf, titles, notices } = await loadWithArchive();
+      work.save('a', draft(large));
+      for (let time = 0; time < 2; time++) await open(fileOf({ ...program('theirs'), revision }));
+      expect([sourceOf('a'), titles()]).toEqual([large, ['Program', 'Program (from your.work.json)']]);
+      expect(notices()[0].text).toBe('Added 0 items from your.work.json. This browser already had 1 item.');
     },
   );
+
+  it('gives the copy of a learner their own exercises, also beside one who has only typed code', async () => {
+    const { open, all, partsOf, sourceOf } = await loadWithArchive();
+    await open(fileOf(learner('', { tag: 'minor' }), program('mine', 'exercise-raft-1')));
+    const exercises = [program('theirs', 'exercise-raft-1'), program('earlier', 'exercise-raft-1~x')];
+    for (let time = 0; time < 2; time++) await open(fileOf(learner('Student 2'), ...exercises));
+    const [, copy, ...others] = all().filter(({ kind }) => kind === 'progress');
+    const slot = `exercise-${copy.id}-1`;
+    expect([copy.formerId, others, sourceOf('exercise-raft-1')]).toEqual(['raft', [], 'mine']);
+    expect(partsOf(copy)).toMatchObject([
+      { id: slot, body: { source: 'theirs' } },
+      { earlierOf: slot, body: { source: 'earlier' } },
+    ]);
+  });
+
+  it('copies a program with its scenario, and a lesson with its id and shared versions', async () => {
+    const { open, all, rows, partsOf } = await loadWithArchive();
+    const shared = { id: 'week-1', title: 'Week 1', steps: [] };
+    const bodies = ['Mine', 'Theirs'].map((title) => ({ ...shared, title, handedOut: [shared] }));
+    for (const [index, body] of bodies.entries())
+      await open(fileOf(program('code'), scenario(index), { kind: 'lesson', id: 'week-1', body }));
+    expect(rows().map(({ item }) => partsOf(item)[0].body)).toEqual([scenario(0).body, scenario(1).body]);
+    expect(all().flatMap(({ kind, body }) => (kind === 'lesson' ? [body] : []))).toEqual(bodies);
+  });
+
+  it('is what a program with a scenario downloads as', async () => {
+    const { open, rows } = await loadWithArchive();
+    await open(fileOf(program('code'), scenario(7)));
+    await rows()[0].download();
+    const [name, , text] = downloadFile.mock.calls[0];
+    clearLocalStorage();
+    const elsewhere = await loadWithArchive();
+    await elsewhere.open(text);
+    expect([name, elsewhere.all()]).toMatchObject(['program.work.json', [program('code'), scenario(7)]]);
+  });
+
+  const damages = [
+    { body: null },
+    { body: { source: 'cut' } },
+    { body: '{"sou' },
+    { revision: 'x' },
+    { id: 1 },
+  ];
+
+  it.each([...damages, learner('', { body: { step: 0, answers: {}, solved: {}, opened: {} } })])(
+    'leaves out an item that has %o, and adds the others',
+    async (damage) => {
+      const { work, open, all, notices } = await loadWithArchive();
+      work.save('a', draft('mine'));
+      await open(fileOf({ ...program('theirs'), revision: Date.now() * 2, ...damage }, program('good', 'b')));
+      expect(all()).toMatchObject([program('mine'), program('good', 'b')]);
+      expect(notices()[0].text).toBe('Added 1 item from your.work.json. Left out 1 damaged item.');
+    },
+  );
+
+  it('deletes nothing, and brings back what has been deleted here', async () => {
+    const { work, open, pack, sourceOf } = await loadWithArchive();
+    work.save('a', draft('mine'));
+    await open(fileOf({ ...program('mine'), deletedAt: 5, revision: Date.now() * 2 }));
+    expect(sourceOf('a')).toBe('mine');
+    const backup = await pack();
+    work.remove('a');
+    await open(backup);
+    expect([...work.store.getState().values()]).toMatchObject([{ source: 'mine' }]);
+  });
 
   it('repairs an item whose body the browser has lost', async () => {
     const { work, pack } = await loadWithArchive();
@@ -423,17 +416,68 @@ describe('the file of Download all', () => {
     expect([sourceOf('a'), rows().length]).toEqual([large, 1]);
   });
 
-  it('lists an item as damaged if its row cannot be made', async () => {
-    const { open, itemStore } = await loadWithArchive();
-    const { listWork } = await import('../../../src/app/shell/work/store/rows.ts');
-    await open(fileOf(learner('', { body: { step: 0, answers: {}, solved: {}, opened: {} } })));
-    expect(listWork(itemStore.getState())).toMatchObject([{ isDamaged: true }]);
+  it('is stored whole, or refused whole if the browser has no room for it', async () => {
+    const many = (count: number) =>
+      fileOf(...Array.from({ length: count }, (_, index) => program(`${index}`.padEnd(1000), `p${index}`)));
+    const { open, all } = await loadWithArchive();
+    await expect(open(many(10_000))).rejects.toThrow('10,000 items; expected at most 5 MB');
+    expect(all()).toEqual([]);
+    await open(many(500));
+    expect((await load()).rows()).toHaveLength(500);
   });
+
+  it.each([1, 2, 3])(
+    'loses no version between two browsers, in order %i of editing and exchanging',
+    async (seed) => {
+      const random = randomLcg(seed / 4);
+      const pick = <T>(options: readonly T[]): T => options[Math.floor(random() * options.length)];
+      const browsers = [0, 1].map(() => ({ local: {}, stored: new Map<string, unknown>() }));
+      const files: string[] = [];
+      const makers = [
+        (version: number) => program(`version ${version};${pick(['', large])}`, pick(['a', 'b'])),
+        (version: number) => program(`version ${version};`, 'exercise-raft-1'),
+        (version: number) => learner(`version ${version};`),
+        (version: number) => ({
+          kind: 'scenario',
+          id: pick(['a', 'c']),
+          body: { scenario: { title: `version ${version};` } },
+        }),
+        (version: number) => ({ kind: 'lesson', id: 'l', body: { title: `version ${version};`, steps: [] } }),
+      ];
+      const versionsIn = (items: unknown) => JSON.stringify(items).match(/version \d+;/g) ?? [];
+      for (let turn = 0; turn < 25; turn++) {
+        const browser = pick(browsers);
+        clearLocalStorage();
+        database.clear();
+        Object.assign(localStorage, browser.local);
+        for (const [key, value] of browser.stored) database.set(key, value);
+        const { open, pack, all, writeItem } = await loadWithArchive();
+        for (let edit = 0; edit < 2; edit++) {
+          const item = pick(makers)(2 * turn + edit) as Parameters<typeof writeItem>[0];
+          await writeItem({ ...item, title: '', updatedAt: 1, revision: Math.floor(random() * 9) });
+        }
+        files.push(await pack());
+        const { items } = JSON.parse(pick(files));
+        const broken = { ...items.splice(Math.floor(random() * 2 * items.length), 1)[0], ...pick(damages) };
+        const [file, before] = [fileOf(...items, broken), all()];
+        await open(file);
+        expect(all()).toEqual(expect.arrayContaining(before));
+        expect(versionsIn(await pack())).toEqual(expect.arrayContaining(versionsIn(items)));
+        const after = all();
+        await open(file);
+        expect(all()).toEqual(after);
+        await settle();
+        Object.assign(browser, {
+          local: Object.fromEntries(Object.entries(localStorage)),
+          stored: new Map(database),
+        });
+      }
+    },
+  );
 
   it.each([
     ['{"format":"murmuration-work","version":1,"items":[{"ki', 'cut short'],
     ['{"version":2,"items":[]}', 'newer release'],
-    ['{"version":1,"items":[{"kind":"program"}]}', 'item 1 is damaged'],
   ])('is refused if it reads %s', async (text, cause) => {
     await expect((await loadWithArchive()).open(text)).rejects.toThrow(cause);
   });

@@ -71,7 +71,8 @@ describe('the address', () => {
     navigate(link);
     const leave = url.watch();
     await url.read(link);
-    return { url, leave };
+    const follow = (hash: string) => (navigate(hash), url.read(hash));
+    return { url, leave, follow };
   }
 
   it('follows edits in one history entry, and adds one for another document', async () => {
@@ -188,7 +189,7 @@ describe('the address', () => {
     });
 
     it('keep a program as one item with its scenario, and leave the open network alone', async () => {
-      const { url, network } = await visitOwnNetwork();
+      const { follow, network } = await visitOwnNetwork();
       const code = getCodeEditor(controller);
       code.follow(controller.state.document.scenario);
       code.edit(`${code.state.source}\n// Mine`);
@@ -197,7 +198,7 @@ describe('the address', () => {
       expect(rows()).toMatchObject([{ item: { kind: 'program' } }, { item: network }]);
       expect(controller.state.document.view.title).toBeUndefined();
       await controller.open(document);
-      await url.read(rows()[0].link ?? '');
+      await follow(rows()[0].link ?? '');
       expect(controller.state.document.scenario).toMatchObject({ agents: 3, protocol: { id: 'custom' } });
       renameItem(rows()[0].item, 'Rumours');
       expect(controller.state.document.view.title).toBe('Rumours');
@@ -207,8 +208,8 @@ describe('the address', () => {
     });
 
     it('fold an example of Your system away until it is named, and pass its title to no other system', async () => {
-      const { url } = await visit();
-      await url.read('your-system');
+      const { follow } = await visit();
+      await follow('your-system');
       await controller.setParameter('agents', 5);
       await rest();
       expect(rows()).toMatchObject([{ tag: 'minor', detail: 'Coding agents; 5 agents' }]);
@@ -225,11 +226,66 @@ describe('the address', () => {
       ]);
       expect(findLatestSystem()).toBe(item.id);
       await duplicateItem(rows()[1]);
-      await url.read('your-system');
+      await follow('your-system');
       expect(controller.state.document).toMatchObject({
         scenario: { agents: 5 },
         view: { title: 'Essay pipeline (copy)' },
       });
+    });
+
+    /** Starts another page on what the browser holds, once the event that made an edit is over. */
+    async function reload(): Promise<void> {
+      await Promise.resolve();
+      controller.close();
+      controller = new PlaygroundController();
+      await new UrlState(controller, () => {}).read(location.hash.slice(1));
+    }
+
+    it('hold the edits that the worker has not answered yet', async () => {
+      await visit();
+      void controller.restart({ agents: 7 });
+      void controller.send({ do: 'crash', agent: 1 });
+      await reload();
+      expect(controller.state.document).toMatchObject({
+        scenario: { agents: 7 },
+        commands: [{ do: 'crash' }],
+      });
+      expect(rows()).toHaveLength(1);
+    });
+
+    it('return to the earlier document if such an edit was invalid', async () => {
+      await visit();
+      await controller.restart({ agents: 7 });
+      controller.restart({ agents: -1 }).catch(() => null);
+      await reload();
+      expect([controller.state.document.scenario.agents, notices()]).toEqual([7, []]);
+    });
+
+    it('bring back a change of the view, which makes no item', async () => {
+      await visit();
+      controller.setView({ logScale: true });
+      await reload();
+      expect([controller.state.document.view.logScale, rows()]).toEqual([true, []]);
+    });
+
+    it('read an item in the present format', async () => {
+      await visitOwnNetwork();
+      controller.setView({ layout: 'ring' });
+      await reload();
+      expect(controller.state).toMatchObject({ report: null, document: { view: { layout: 'ring' } } });
+    });
+
+    it('keep a table out of the address and the history, so that erasing it is final', async () => {
+      const { url, leave } = await visit();
+      await drop('a.csv', table);
+      const address = `playground?stored=${rows()[0].item.id}`;
+      expect(location.hash).toBe(`#${address}`);
+      expect(JSON.stringify(sessionStorage)).not.toContain('throughput');
+      leave();
+      eraseAll();
+      await url.read(address);
+      expect(controller.state.document.view.measured).toBeUndefined();
+      expect(notices()).toMatchObject([{ text: expect.stringContaining('a link from Share') }]);
     });
 
     it('let no file replace a page that was opened while it loaded', async () => {

@@ -3,25 +3,26 @@ import { createStore } from 'zustand/vanilla';
 import { findOwnFormat, MAX_SNIFFED_BYTES, type OwnFormat } from '../../../document/links/ownFormats.ts';
 import { previewText } from '../../../input/encoding.ts';
 import { offerToOpen, requireSamePage } from './openingFile.ts';
-import { lastPlaygroundHash, navigate, routeStore, type SectionId, sectionOf } from './route.ts';
+import { navigate, placesStore, routeStore, type SectionId, sectionOf } from './route.ts';
 
 /** Opens the files if they belong to its section. Resolves to whether it did. */
 export type FileHandler = (files: readonly File[]) => Promise<boolean>;
 
-const handlers = new Map<SectionId, FileHandler>();
+const handlers = new Map<SectionId | 'work', FileHandler>();
 
 /** A dropped scenario or data file that waits for the Playground to open it. */
 export const pendingFileStore = createStore<File | null>(() => null);
 
-/** What the Playground should say about the link that another section is about to open. */
+/** What the Playground should say about the item that another section is about to open. */
 export const pendingNoteStore = createStore<{
-  hash: string;
+  itemId: string;
   report: { title: string; lines: readonly string[]; link: { label: string; hash: string } };
 } | null>(() => null);
 
 export function openInPlayground(file: File): void {
   requireSamePage(file);
-  if (sectionOf(location.hash) !== 'playground') navigate(lastPlaygroundHash.getState());
+  const places = placesStore.getState();
+  if (sectionOf(location.hash) !== 'playground') navigate(places[places.latest]);
   pendingFileStore.setState(file, true);
 }
 
@@ -42,7 +43,7 @@ export function askForKind(file: File, tableKind?: TableKind): void {
   openInPlayground(file);
 }
 
-export function registerFileHandler(section: SectionId, handler: FileHandler): void {
+export function registerFileHandler(section: SectionId | 'work', handler: FileHandler): void {
   handlers.set(section, handler);
 }
 
@@ -57,19 +58,15 @@ export const readOwnFormat = async (file: File): Promise<OwnFormat | undefined> 
 export async function openOwnFiles(files: readonly File[]): Promise<boolean> {
   const format = files.length > 0 ? await readOwnFormat(files[0]) : undefined;
   if (format === undefined) return false;
-  if (format === 'murmuration-work') {
-    const { openArchive } = await import('./work/archive.ts');
-    for (const file of files) await openArchive(file);
-    return true;
-  }
-  if (format !== 'murmuration-playground') return (await handlers.get('lessons')?.(files)) ?? false;
+  if (format !== 'murmuration-playground')
+    return (await handlers.get(format === 'murmuration-work' ? 'work' : 'lessons')?.(files)) ?? false;
   if (files.length === 1) openInPlayground(files[0]);
   return files.length === 1;
 }
 
 /** Offers the files to each section, in the order of registration. Returns whether one took them. */
 export async function offerToSections(files: readonly File[]): Promise<boolean> {
-  for (const handler of handlers.values()) if (await handler(files)) return true;
+  for (const [section, handler] of handlers) if (section !== 'work' && (await handler(files))) return true;
   return false;
 }
 

@@ -2,6 +2,7 @@
 import { createStore } from 'zustand/vanilla';
 import { trimPunctuation, YOUR_SYSTEM_LINK } from '../../../document/links/fragment.ts';
 import { questionPageOf } from '../../../document/links/questionPage.ts';
+import { readInTab, writeInTab } from './tabStorage.ts';
 
 export type SectionId = 'overview' | 'playground' | 'build' | 'questions' | 'lessons' | 'traces' | 'evidence';
 
@@ -17,65 +18,49 @@ export const TOUR_HASH = '#lessons/when-and-why';
 
 export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 
-/** The Playground's latest fragment, so that leaving the section loses no work. */
-export const lastPlaygroundHash = createStore<string>(() => 'playground');
-
-/** The latest fragments of Your system and of the Playground's other documents, to which Build and the header return. */
-export const placesStore = createStore(() => ({ yourSystem: YOUR_SYSTEM_LINK, other: 'playground' }));
+/** The links that return to Your system and to the Playground's other documents, and which of the two was open last. */
+export const placesStore = createStore(() => ({
+  yourSystem: YOUR_SYSTEM_LINK,
+  other: 'playground',
+  latest: 'other' as 'yourSystem' | 'other',
+}));
 
 /** The fragment that was last read or written. The address changes before `hashchange` is dispatched. */
 let knownHash = '';
 
 /**
- * Safari throws after 100 history updates in 30 s. After a `burst` of them within that window, the address is rewritten
+ * Safari refuses more than 100 history updates in 30 s. After a `burst` of them within that window, the address is rewritten
  * only once per interval, which leaves 20 updates for navigation.
  */
 const HISTORY_LIMIT = { windowMs: 30_000, burst: 40, intervalMs: 750 };
 
-/**
- * A reload opens the address as it was at its start. If the address changes before the new page arrives, Chromium drops
- * the entry's state, and with it the way to the latest edit. No event says that a page stays after all, so the wait ends
- * after this time, or when the user goes on working.
- */
-const UNLOAD_WAIT_MS = 5000;
-let unloadBeganAt = -Infinity;
-
 /** When the latest updates were made, up to a burst of them, oldest first. */
 let updateTimes: number[] = [];
 /** What `replaceHash` has yet to write. */
-let pending: { target: string; addsEntry: boolean; workId?: string } | null = null;
+let pending: string | null = null;
 let pendingTimer: ReturnType<typeof setTimeout> | undefined;
 
 /** Every update of the browser's history goes through here. Returns false if the browser refuses it. */
 export function updateHistory(method: 'pushState' | 'replaceState', state: unknown, url?: string): boolean {
   updateTimes = [...updateTimes, Date.now()].slice(-HISTORY_LIMIT.burst);
+  const before: unknown = history.state;
   try {
     history[method](state, '', url);
-    return true;
   } catch (error) {
-    if (error instanceof DOMException && error.name === 'SecurityError') return false;
-    throw error;
+    // Safari refuses with this error, and other browsers silently.
+    if (!(error instanceof DOMException && error.name === 'SecurityError')) throw error;
   }
+  return url === undefined ? history.state !== before : location.hash === new URL(url, location.href).hash;
 }
 
 const isBurstSpent = (): boolean =>
   updateTimes.length === HISTORY_LIMIT.burst && Date.now() < updateTimes[0] + HISTORY_LIMIT.windowMs;
 
-/** The id of the item in Your work that the present history entry shows, if any. */
-export const workOfEntry = (): string | undefined => history.state?.workId;
-
 function writePending(): void {
   // A link that has been followed but not yet read goes first.
-  if (!pending || location.hash !== knownHash) return;
-  if (Date.now() < unloadBeganAt + UNLOAD_WAIT_MS) return writePendingLater();
-  const { target, addsEntry, workId } = pending;
-  const isSameAddress = target === location.hash;
-  const isWritten =
-    (isSameAddress && workId === workOfEntry()) ||
-    (addsEntry && !isSameAddress
-      ? updateHistory('pushState', { workId }, target)
-      : updateHistory('replaceState', { ...history.state, workId }, target));
-  if (!isWritten) return writePendingLater();
+  if (pending === null || location.hash !== knownHash) return;
+  if (pending !== location.hash && !updateHistory('replaceState', history.state, pending))
+    return writePendingLater();
   pending = null;
   knownHash = location.hash;
 }
@@ -106,27 +91,47 @@ export function sectionOf(hash: string): SectionId {
     : 'questions';
 }
 
-function rememberPlayground(hash: string): void {
-  if (sectionOf(hash) === 'playground') lastPlaygroundHash.setState(hash || 'playground');
+const ENTRY_KEY = 'murmuration.entry';
+
+/** The id of the present history entry, under which the Playground notes what it shows. Other sections have none. */
+export const currentEntry = (): string | undefined => history.state?.entry;
+
+/** The entry that was last read or added. Two entries can have the same address. */
+let knownEntry: string | undefined;
+
+function enter(
+  method: 'pushState' | 'replaceState',
+  entry = crypto.getRandomValues(new Uint32Array(2)).join(),
+): void {
+  if (entry !== currentEntry()) updateHistory(method, { entry });
+  knownEntry = entry;
+  writeInTab(ENTRY_KEY, entry);
 }
 
-function readLocation(): void {
+/** Adds a history entry for another document of the Playground, whose address then follows. */
+export function addEntry(): void {
+  writePending();
+  enter('pushState');
+}
+
+function readLocation(entry = currentEntry()): void {
   const hash = trimPunctuation(withoutHashSign(location.hash));
   if (hash !== withoutHashSign(location.hash)) updateHistory('replaceState', null, `#${hash}`);
   pending = null;
   knownHash = location.hash;
-  rememberPlayground(hash);
+  if (sectionOf(hash) === 'playground') enter('replaceState', entry);
+  if (hash === YOUR_SYSTEM_LINK) placesStore.setState({ latest: 'yourSystem' });
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
 }
 
 export function startRouting(): void {
-  addEventListener('hashchange', readLocation);
-  addEventListener('beforeunload', () => {
-    unloadBeganAt = Date.now();
+  addEventListener('hashchange', () => readLocation());
+  addEventListener('popstate', () => {
+    if (location.hash === knownHash && (currentEntry() ?? knownEntry) !== knownEntry) readLocation();
   });
-  for (const type of ['pointerdown', 'keydown'])
-    addEventListener(type, () => (unloadBeganAt = -Infinity), { capture: true });
-  readLocation();
+  // Chromium drops an entry's state if its address changes between the start of a reload and the new page's arrival.
+  const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];
+  readLocation(currentEntry() ?? ((load?.type === 'reload' && readInTab(ENTRY_KEY)) || undefined));
 }
 
 /** Opens a fragment and adds a history entry with that `state`, as clicking a link does. */
@@ -137,16 +142,12 @@ export function navigate(hash: string, state: object | null = null): void {
   else location.hash = target;
 }
 
-/** Writes a section's state to the address bar without navigating. With `addsEntry`, Back returns to the old state. */
-export function replaceHash(hash: string, addsEntry = false, workId?: string): void {
-  const fragment = withoutHashSign(hash);
-  rememberPlayground(fragment);
+/** Writes a section's state to the address bar without navigating. */
+export function replaceHash(hash: string): void {
   // A debounced write can arrive after the user has left the section, or has followed a link not yet read.
-  if (sectionOf(fragment) !== sectionOf(location.hash) || location.hash !== knownHash) return;
-  // The entry that is being left gets its last state.
-  if (addsEntry) writePending();
-  pending = { target: `#${fragment}`, addsEntry: addsEntry || pending?.addsEntry === true, workId };
-  if (!addsEntry && isBurstSpent()) writePendingLater();
+  if (sectionOf(hash) !== sectionOf(location.hash) || location.hash !== knownHash) return;
+  pending = `#${withoutHashSign(hash)}`;
+  if (isBurstSpent()) writePendingLater();
   else writePending();
 }
 

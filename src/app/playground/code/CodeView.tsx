@@ -18,6 +18,8 @@ import { CodeSide } from './CodeSide.tsx';
 import { SourceEditor } from './SourceEditor.tsx';
 import { StartFrom } from './StartFrom.tsx';
 import type { CodeEditor } from './store/codeEditor.ts';
+import { sourceFile } from './store/drafts.ts';
+import { downloadFile } from '../../common/download.ts';
 import { useCode, useCodeEditor } from './useCodeEditor.ts';
 import './code.css';
 
@@ -134,6 +136,10 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
   const intendedFamily = findIntendedFamily(error);
   const status = describeStatus(editor, { family, source }, running);
   const [isRequested, draftId] = [useCode('isRequested'), useCode('draftId')];
+  function downloadSource(): void {
+    const { name, extension, text } = sourceFile(source, draftId);
+    downloadFile(name + extension, 'application/octet-stream', text);
+  }
   if (programs.length === 0 && !findStarterId(scenario) && !isRequested)
     return <NoCode editable={editable} />;
   return (
@@ -173,6 +179,11 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
             onClick={() => editor.checker.leaveReplay().catch(showError)}
           >
             Leave the counterexample
+          </button>
+        )}
+        {editable && !editor.state.exercise && (
+          <button type="button" className="link" onClick={downloadSource}>
+            Download the source
           </button>
         )}
       </p>

@@ -4,7 +4,7 @@ import { useStore } from 'zustand';
 import { programFamilies } from '../../../engine/contract/program.ts';
 import { blankStarter, starters } from '../../../programs/starters.ts';
 import { itemStore } from '../../common/store/work/items.ts';
-import { draftStore, EXERCISE_PREFIX, programWork } from './store/drafts.ts';
+import { draftStore, programWork } from './store/drafts.ts';
 import { Menu } from '../../common/Menu.tsx';
 import { useCodeEditor } from './useCodeEditor.ts';
 
@@ -13,9 +13,9 @@ const groupLabels = { protocol: 'Protocols', learner: 'Learners', architecture: 
 function Choices(): ReactNode {
   const editor = useCodeEditor();
   const bodies = useStore(draftStore);
-  const drafts = programWork.list(useStore(itemStore)).flatMap(({ item: { id }, title }) => {
+  const drafts = programWork.list(useStore(itemStore)).flatMap(({ item: { id, owner }, title }) => {
     const draft = bodies.get(id);
-    return draft && !id.startsWith(EXERCISE_PREFIX) ? [{ id, title, draft }] : [];
+    return draft && owner === undefined ? [{ id, title, draft }] : [];
   });
   return (
     <div className="code-menu">

@@ -8,6 +8,8 @@ import { Menu } from '../../common/Menu.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { openOwnFiles } from '../../common/store/handover.ts';
+import { isTableDocument } from '../../../document/links/measuredData.ts';
+import type { PlaygroundController } from '../store/controller.ts';
 import { useController } from '../context.ts';
 import { measuredGroups } from './measured.ts';
 import { MeasuredPreview } from './MeasuredPreview.tsx';
@@ -52,6 +54,16 @@ export function RemoveRecordedRuns(): ReactNode {
   return (
     <MenuItem label="Remove recorded runs" onSelect={() => controller.setView({ measured: undefined })} />
   );
+}
+
+/** A table that is an item of its own stays in Your work, and the simulation goes on as another document. */
+function removeData(controller: PlaygroundController): void {
+  const { document } = controller.state;
+  if (!isTableDocument(document)) return controller.setView({ measured: undefined });
+  const scenario = { ...document.scenario, title: undefined };
+  const view = { ...document.view, measured: undefined, title: undefined, about: undefined };
+  const report = { lines: [`${document.view.measured?.name} is still in Your work.`] };
+  controller.open({ ...document, scenario, view }, { play: false, report }).catch(showError);
 }
 
 const toOption = (name: string): { value: string; label: string } => ({ value: name, label: name });
@@ -139,7 +151,7 @@ export function MeasuredControls({ data }: { data: MeasuredData }): ReactNode {
         />{' '}
         Show the simulation too
       </label>
-      <button type="button" className="link" onClick={() => controller.setView({ measured: undefined })}>
+      <button type="button" className="link" onClick={() => removeData(controller)}>
         Remove data
       </button>
     </div>

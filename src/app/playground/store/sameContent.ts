@@ -1,22 +1,16 @@
 /** The same content that is opened twice makes one item. */
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { sortedJson } from '../../../document/links/sortedJson.ts';
 import { isObject } from '../../../engine/contract/values.ts';
-import { isStoredApart, newWorkId } from '../../common/store/work/items.ts';
+import { findItem, isStoredApart, newWorkId } from '../../common/store/work/items.ts';
 import type { Work } from './state.ts';
 import { bodyOf, readStoredDocument, scenarioWork } from './scenarioWork.ts';
 
-/** Loading a file can reorder its keys. */
-const sortKeys = (_key: string, value: unknown): unknown =>
-  isObject(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1))) : value;
-
 /** What the user has made of a stored document, without how they look at it. */
-function contentOf(body: unknown): string {
+export function contentOf(body: unknown): string {
   const { scenario, commands, name, pinned, aside, view } = isObject(body) ? body : {};
   const { title, about, headline, measured, table } = isObject(view) ? view : {};
-  return JSON.stringify(
-    { scenario, commands, name, pinned, aside, title, about, headline, measured, table },
-    sortKeys,
-  );
+  return sortedJson({ scenario, commands, name, pinned, aside, title, about, headline, measured, table });
 }
 
 /** The work that a file's document is: that of an item with the same content, or else a new one. */
@@ -31,7 +25,27 @@ export async function workOfFile(
       !isStoredApart(item) || item.detail === file || (item.name || item.title) === document.view.title;
     if (item.deletedAt || isDamaged || !isLikely) continue;
     const stored = await readStoredDocument(item.id).catch(() => undefined);
-    if (contentOf(stored) === content) return { itemId: item.id, isBrought: true, file: item.detail };
+    // A small change becomes the user's own work once they bring it as a file.
+    if (contentOf(stored) === content)
+      return { itemId: item.id, isBrought: item.tag === 'minor', file: item.detail };
   }
   return { itemId: newWorkId(), isBrought: true, file };
+}
+
+/**
+ * Keeps a document that was made from the user's data, and returns its item's id. Unless an item has that content, it
+ * replaces the one that the same reading of the data has made before, which `made` remembers by title.
+ */
+export async function keepDocument(
+  document: PlaygroundDocument,
+  file: string,
+  made = new Map<string, string>(),
+): Promise<string> {
+  const { itemId } = await workOfFile(document, file);
+  if (findItem('scenario', itemId)) return itemId;
+  const title = document.view.title ?? document.scenario.title ?? file;
+  const id = made.get(title) ?? itemId;
+  made.set(title, id);
+  scenarioWork.save(id, bodyOf(document), { title, detail: file });
+  return id;
 }

@@ -1,7 +1,7 @@
 /** Scenarios in Your work. The body is a document as its link holds it. */
-import { del } from 'idb-keyval';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { omitDefaultDisplay } from '../../../document/links/exampleLink.ts';
+import { splitFragment } from '../../../document/links/fragment.ts';
 import { documentToJson, FORMAT_NAME, FORMAT_VERSION } from '../../../document/links/savedFile.ts';
 import { isObject, type JsonObject } from '../../../engine/contract/values.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
@@ -12,14 +12,27 @@ import { findItem, itemStore, readBody, writeItem } from '../../common/store/wor
 /** The address of an item. It works only in this browser. */
 export const storedLink = (id: string): string => `playground?stored=${id}`;
 
+export const itemOfLink = (link: string): string | undefined =>
+  splitFragment(link).query?.get('stored') ?? undefined;
+
 /** The heading needs the catalog, so `WorkKeeper` supplies it. This is for the scenarios of earlier releases. */
 function findTitle({ view, scenario, example }: JsonObject): string {
   const titles = [isObject(view) && view.title, isObject(scenario) && scenario.title, example];
   return titles.find((title) => typeof title === 'string') ?? 'Scenario';
 }
 
-export const bodyOf = (document: PlaygroundDocument): JsonObject =>
-  documentToJson(omitDefaultDisplay(document));
+/** Until the worker has accepted an edit, the body also holds the `accepted` document, in case the edit is invalid. */
+export const bodyOf = (document: PlaygroundDocument, accepted = document): JsonObject => ({
+  ...documentToJson(omitDefaultDisplay(document)),
+  accepted: accepted === document ? undefined : bodyOf(accepted),
+});
+
+/** A body as the content of a saved file. */
+export const asFile = ({ accepted: _accepted, ...body }: JsonObject): JsonObject => ({
+  format: FORMAT_NAME,
+  version: FORMAT_VERSION,
+  ...body,
+});
 
 /** The title that was given in the list to a scenario, or to the program whose scenario it is. */
 export const givenTitleOf = (id: string): string | undefined =>
@@ -38,7 +51,7 @@ export const scenarioWork = openCollection<JsonObject>('scenario', {
   linkOf: storedLink,
   toFile: (body, id) => ({
     extension: '.json',
-    text: `${JSON.stringify({ format: FORMAT_NAME, version: FORMAT_VERSION, ...withGivenTitle(body, id) }, null, 2)}\n`,
+    text: `${JSON.stringify(asFile(withGivenTitle(body, id)), null, 2)}\n`,
   }),
 });
 
@@ -48,8 +61,6 @@ export function findLatestSystem(): string | undefined {
   return (rows.find(({ tag }) => tag === 'system') ?? rows.find(({ item }) => item.namedTag === 'system'))
     ?.item.id;
 }
-
-const FORMER_INDEX = 'playground-documents';
 
 /** Releases up to 0.14 kept scenarios that were too large for a link in IndexedDB. Each gets an item that points to it. */
 export async function adoptFormerScenarios(): Promise<void> {
@@ -68,11 +79,9 @@ export async function adoptFormerScenarios(): Promise<void> {
       updatedAt: Number.parseInt(id, 36) || 0,
     });
   }
-  // With its index, a tab of such a release would go on deleting the oldest.
-  await del(FORMER_INDEX);
 }
 
-export async function readStoredDocument(id: string): Promise<unknown> {
+export async function readStoredDocument(id: string): Promise<JsonObject> {
   if (!findItem('scenario', id)) await adoptFormerScenarios();
   const item = findItem('scenario', id);
   const document = item && (await readBody(item));
@@ -80,6 +89,6 @@ export async function readStoredDocument(id: string): Promise<unknown> {
   throw new RangeError(
     item
       ? 'The stored scenario is damaged. Your work lets you download what is left of it.'
-      : 'This scenario is not stored in this browser. Save it as a file where it was made, then open that file.',
+      : 'This scenario is not stored in this browser. Ask whoever sent its address for a link from Share, or for a file.',
   );
 }

@@ -42,7 +42,9 @@ export function linkWarnings(url: string): string[] {
       `This link points to ${hostname || 'a local file'}, so it works only on this computer. Host the app on a web server, or hand out the HTML file.`,
     );
   if (needsLocalData(url))
-    warnings.push('The data in this scenario is stored only in this browser. Share it as a file.');
+    warnings.push(
+      'The data in this scenario is stored only in this browser. Share makes a link or a file with it.',
+    );
   if (url.length > MAX_URL_LENGTH)
     warnings.push('This link is too long for a browser to open. Save a file instead.');
   else if (url.length > MAX_LINK_LENGTH)

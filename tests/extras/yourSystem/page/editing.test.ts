@@ -118,6 +118,6 @@ it('a limit remembers what it counts, until another thing is typed', () => {
   const [row] = stored({ ...process, steps: process.steps.with(0, typed) }).steps;
   expect(formatAllowance(row)).toBe('1,000 tokens a min');
   expect(
-    ['2,000 a min', '$5/day', '50 RPM', 'none'].map((text) => readLimit(text, row, rangeOf).budget),
-  ).toEqual(['tokens', 'dollars', undefined, undefined]);
+    ['2,000 a min', '$5/day', '50 RPM', '6/min', 'none'].map((text) => readLimit(text, row, rangeOf).budget),
+  ).toEqual(['tokens', 'dollars', undefined, undefined, undefined]);
 });

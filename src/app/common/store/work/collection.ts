@@ -15,6 +15,7 @@ import {
   itemStore,
   keyOf,
   newWorkId,
+  partsOf,
   readBody,
   unsavedStore,
   type WorkItem,
@@ -47,13 +48,15 @@ export interface WorkCollection<T> {
   /** The bodies by id, without the deleted and the damaged ones. It follows other tabs. */
   store: StoreApi<ReadonlyMap<string, T>>;
   /** Creates or changes an item. A deleted or damaged one with this id is kept, under another id. */
-  save(id: string, body: T, summary?: WorkSummary & Pick<WorkItem, 'name'>): void;
+  save(id: string, body: T, summary?: WorkSummary & Pick<WorkItem, 'name' | 'owner' | 'earlierOf'>): void;
   /** Moves an item to the deleted ones, and offers Undo. */
   remove(id: string): void;
   /** Every item of this kind, newest first. Equal titles are numbered. */
   list(items?: ReadonlyMap<string, WorkItem>): WorkRow[];
   /** Whether the item exists, deleted or not, and is undamaged. */
   isIntact(id: string): boolean;
+  /** Whether an item, stored or not, is of this kind and undamaged. */
+  canRead(item: WorkItem): boolean;
   /** Makes an item for a body that has lost its own, if the body is of this kind. Returns whether it is. */
   adopt(bodyKey: string, body: unknown): boolean;
 }
@@ -68,12 +71,14 @@ export function deleteItem(item: WorkItem): void {
   void writeItem({ ...item, body, unreadable: undefined, deletedAt: Date.now() });
 }
 
-/** A program's scenario, if the browser has refused it. */
-const findUnsavedPart = ({ kind, id }: WorkItem): WorkItem | undefined =>
-  kind === 'program' ? unsavedStore.getState().get(keyOf({ kind: 'scenario', id })) : undefined;
+/** An item, and the scenario that has no row of its own if the item is a program. */
+const withScenario = (item: WorkItem): WorkItem[] => [
+  item,
+  ...(item.kind === 'program' ? partsOf(item) : []),
+];
 
 export const isUnsaved = (item: WorkItem): boolean =>
-  unsavedStore.getState().has(keyOf(item)) || findUnsavedPart(item) !== undefined;
+  withScenario(item).some((one) => unsavedStore.getState().has(keyOf(one)));
 
 const pack = async (...items: WorkItem[]): Promise<WorkFile> =>
   (await import('./archive.ts')).packItems(items);
@@ -84,8 +89,7 @@ function retryUnsaved(): void {
 
 /** Erases deleted items for good, and uses their space for whatever could not be saved. */
 export function emptyDeleted(items: readonly WorkItem[]): void {
-  const parts = items.flatMap(({ kind, id }) => (kind === 'program' && findItem('scenario', id)) || []);
-  for (const item of [...parts, ...items]) eraseItem(item).catch(showError);
+  for (const item of items.flatMap(withScenario).reverse()) eraseItem(item).catch(showError);
   retryUnsaved();
 }
 
@@ -126,12 +130,13 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
 
   function toRow(item: WorkItem, body: T | undefined): WorkRow {
     const isDamaged = body === undefined && !isStoredApart(item);
-    // A record of an earlier release has no title of its own.
-    const { title, detail, tag } = item.title || !body ? item : rules.summarize(body, item.id);
+    // Summarizing fails for a damaged body. A record of an earlier release has no title of its own.
+    const summary = body && rules.summarize(body, item.id);
+    const { title, detail, tag } = item.title || !summary ? item : summary;
     const link = isDamaged || awaitsBody(item) ? undefined : rules.linkOf(item.id, body);
     const row: WorkRow = {
       item,
-      title: item.name || title || 'Untitled',
+      title: `${item.name || title || 'Untitled'}${item.from ? ` (from ${item.from})` : ''}`,
       detail,
       tag: item.name && tag === 'minor' ? item.namedTag : tag,
       link,
@@ -197,8 +202,8 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
 
   async function fileOf(item: WorkItem, body: T): Promise<WorkFile> {
     // A program's own file has no room for its scenario.
-    const part = findUnsavedPart(item);
-    return part ? pack(item, part) : ((await rules.toFile(body, item.id)) ?? pack(item));
+    const items = withScenario(item);
+    return (items.length === 1 && (await rules.toFile(body, item.id))) || pack(...items);
   }
 
   async function download({ item, title }: WorkRow): Promise<void> {
@@ -210,13 +215,11 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
     downloadFile((name || fileNameOf(title)) + extension, 'application/octet-stream', text);
   }
 
-  function isIntact(id: string): boolean {
-    const item = findItem(kind, id);
-    return item !== undefined && !describe(item).isDamaged;
-  }
+  const canRead = (item?: WorkItem): boolean => item?.kind === kind && !describe(item).isDamaged;
+  const isIntact = (id: string): boolean => canRead(findItem(kind, id));
 
   collections.push({ list });
-  return { store, save, remove, list, isIntact, adopt };
+  return { store, save, remove, list, isIntact, canRead, adopt };
 }
 
 function downloadUnsaved(): void {

@@ -1,13 +1,5 @@
 /** Moves what releases up to 0.14 kept under keys of their own into Your work. Each record keeps its id. */
-import {
-  findItem,
-  listStoredKeys,
-  newWorkId,
-  parseObject,
-  readBody,
-  type WorkKind,
-  writeItem,
-} from './items.ts';
+import { findItem, listStoredKeys, newWorkId, parseObject, type WorkKind, writeItem } from './items.ts';
 
 /** Scenarios that were too large for a link are in IndexedDB, under this prefix and their id. */
 export const FORMER_DOCUMENT_PREFIX = 'playground-document-';
@@ -34,11 +26,7 @@ async function adoptRecord(key: string, { prefix, kind, defaults }: FormerStore)
   const body = record ? { ...defaults, ...record } : text;
   const id = key.slice(prefix.length);
   const item = { kind, id, title: '', revision: 1, updatedAt: Number(record?.savedAt ?? 0), body };
-  const taken = findItem(kind, id);
-  const isCopied = taken && JSON.stringify(await readBody(taken)) === JSON.stringify(body);
-  // A tab of an earlier release may have written the key again since it was copied. Then both versions are kept.
-  if (isCopied || (await writeItem(taken ? { ...item, id: newWorkId() } : item)))
-    localStorage.removeItem(key);
+  if (findItem(kind, id) ?? (await writeItem(item))) localStorage.removeItem(key);
 }
 
 const FORMER_SYSTEM_KEY = 'murmuration-your-system';

@@ -40,6 +40,13 @@ export interface WorkItem extends WorkSummary {
   revision: number;
   /** Grows with every write, also one that is no edit, such as a deletion. */
   writtenAt?: number;
+  /** For a copy that was added beside an item with its id: the name of the file that it came from, and that id. */
+  from?: string;
+  formerId?: string;
+  /** For an exercise's program: the id of its learner's progress. */
+  owner?: string;
+  /** For a program that another has replaced in the editor: the id of that one. */
+  earlierOf?: string;
   /** Absent while it is only in IndexedDB, and null if it is missing there. */
   body?: unknown;
   /** The body's key in IndexedDB, once it has been large. */
@@ -53,15 +60,17 @@ export const newWorkId = (): string =>
     '',
   );
 
-/** An exercise's program has this before the id that its lesson gives it. Start from does not list such programs. */
 export const EXERCISE_PREFIX = 'exercise-';
+
+/** The id under which an exercise saves a learner's program. */
+export const exerciseSlot = (learner: string, step: string): string => `${EXERCISE_PREFIX}${learner}-${step}`;
 
 export const keyOf = ({ kind, id }: Pick<WorkItem, 'kind' | 'id'>): string => `${PREFIX}${kind}.${id}`;
 
 /** Progress in which nothing was answered or tried only marks the reader's place, and is no work. */
 export const isBookmark = ({ kind, tag }: WorkItem): boolean => kind === 'progress' && tag === 'minor';
 
-export const isNewer = (item: WorkItem, other: WorkItem): boolean =>
+const isNewer = (item: WorkItem, other: WorkItem): boolean =>
   (item.revision - other.revision || (item.writtenAt ?? 0) - (other.writtenAt ?? 0)) > 0;
 
 /** Every item by its key, also the deleted and the damaged ones. */
@@ -74,8 +83,31 @@ export const findItem = (kind: WorkKind, id: string): WorkItem | undefined =>
 export const isPartOfProgram = ({ kind, id }: WorkItem): boolean =>
   kind === 'scenario' && findItem('program', id) !== undefined;
 
+/** What belongs to an item: a program's scenario, or a learner's programs. */
+export function partsOf({ kind, id }: WorkItem, among = itemStore.getState()): WorkItem[] {
+  if (kind === 'progress') return [...among.values()].filter(({ owner }) => owner === id);
+  const scenario = kind === 'program' && among.get(keyOf({ kind: 'scenario', id }));
+  return scenario ? [scenario] : [];
+}
+
+/** Fills in the relations of programs that come without them, as earlier releases stored them. Only this reads an id. */
+export function withRelations(items: readonly WorkItem[]): WorkItem[] {
+  return items.map((item) => {
+    const [slot, version] = item.id.split('~');
+    const lacksOwner = item.owner === undefined && slot.startsWith(EXERCISE_PREFIX);
+    if (item.kind !== 'program' || !(lacksOwner || (version && !item.earlierOf))) return item;
+    const earlierOf = version ? slot : undefined;
+    if (!lacksOwner) return { ...item, earlierOf };
+    // A student can type before their progress is stored.
+    const learner = [...items, ...itemStore.getState().values()].find(
+      ({ kind, id }) => kind === 'progress' && slot.startsWith(exerciseSlot(id, '')),
+    );
+    return { ...item, earlierOf, owner: learner?.id ?? slot.split('-')[1] };
+  });
+}
+
 function setItems(changed: readonly WorkItem[]): void {
-  const entries = changed.map((item) => [keyOf(item), item] as const);
+  const entries = withRelations(changed).map((item) => [keyOf(item), item] as const);
   if (changed.length > 0) itemStore.setState(new Map([...itemStore.getState(), ...entries]), true);
 }
 
@@ -148,6 +180,13 @@ function writeText(item: WorkItem, text: string): boolean {
 
 const encode = (item: WorkItem): string => JSON.stringify({ format: FORMAT, ...item });
 
+/** The characters that an item takes in localStorage, once a large body has moved to IndexedDB. */
+export function storedLengthOf(item: WorkItem): number {
+  const text = item.unreadable ?? encode(item);
+  return (keyOf(item) + (text.length > MAX_INLINE_LENGTH ? encode({ ...item, body: undefined }) : text))
+    .length;
+}
+
 /** The items that the browser refused, by key. They last until the page closes. */
 export const unsavedStore = createStore<ReadonlyMap<string, WorkItem>>(() => new Map());
 /** The keys of the items whose latest change is not stored yet. */
@@ -192,10 +231,12 @@ function prepare(item: WorkItem): WorkItem {
 
 /** Shows the items at once. Resolves to whether the browser has stored them all. */
 export async function writeItems(changed: readonly WorkItem[]): Promise<boolean> {
-  const items = changed.map(prepare);
+  const items = withRelations(changed).map(prepare);
   setItems(items);
   // A listener may have written a later version.
   const latest = items.filter((item) => findItem(item.kind, item.id) === item);
+  // A large body passes through localStorage, where it must not take the room of the small ones.
+  latest.sort((a, b) => Number(a.bodyKey !== undefined) - Number(b.bodyKey !== undefined));
   return (await Promise.all(latest.map(store))).every(Boolean);
 }
 
@@ -223,11 +264,8 @@ function followOtherTab(key: string): void {
     setUnsaved(key, undefined);
   }
   if (pendingKeys.has(key)) return;
-  if (!item) {
-    forgetItem(key);
-    // A tab of release 0.15 knows of no backup, which would bring the erased item back.
-    eraseBackup(key).catch(() => null);
-  } else if (awaitsBody(item)) loadBody(item).catch(reportUnread);
+  if (!item) forgetItem(key);
+  else if (awaitsBody(item)) loadBody(item).catch(reportUnread);
   else setItems([item]);
 }
 

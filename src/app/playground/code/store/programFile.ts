@@ -8,7 +8,7 @@ import { navigate } from '../../../common/store/route.ts';
 import { newWorkId } from '../../../common/store/work/items.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { getCodeEditor } from './codeEditor.ts';
-import { declaredNameOf, draftLink, draftStore, EXERCISE_PREFIX, programWork } from './drafts.ts';
+import { declaredNameOf, draftLink, draftStore, isExercise, programWork } from './drafts.ts';
 import { asProgramsOwn } from './programScenario.ts';
 
 const CHARTS = {
@@ -31,9 +31,7 @@ export async function openProgramFile(controller: PlaygroundController, file: Fi
   const [program] = programsOf(scenario);
   const { source } = program;
   const [known] =
-    [...draftStore.getState()].find(
-      ([id, draft]) => draft.source === source && !id.startsWith(EXERCISE_PREFIX),
-    ) ?? [];
+    [...draftStore.getState()].find(([id, draft]) => draft.source === source && !isExercise(id)) ?? [];
   if (known) return navigate(draftLink(known));
   const editor = getCodeEditor(controller);
   // Otherwise the Code tab would fill the editor with the running program when it appears.

@@ -63,11 +63,6 @@ function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown
   );
 }
 
-const linkToItem = (id: string): Strand['item'] => ({
-  id,
-  revision: findItem('scenario', id)?.revision ?? 0,
-});
-
 const shorten = (parts: readonly string[], separator: string): string | undefined =>
   parts.join(separator).slice(0, MAX_DETAIL_LENGTH) || undefined;
 
@@ -107,22 +102,22 @@ function summarize(state: PlaygroundState, { opened, chosen, work }: Strand, sto
   return { title, detail: work.file ?? document.view.measured?.name ?? (isOwn ? stored.detail : undefined) };
 }
 
-/** The edits of one opened document, and the item that they are saved to. `opened` and `chosen` are as at its start. */
-export interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen' | 'work'> {
-  /** The document as it was last saved, or else as it was opened. */
+/** The edits of one opened document. `opened` and `chosen` are as at its start. */
+interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen' | 'work'> {
+  /** The document as it was last saved, or else as it was opened, and the one that the worker had accepted by then. */
   document: PlaygroundDocument;
-  /** Absent until the first edit. `revision` is the item's when this tab last read or wrote it. */
-  item?: { id: string; revision: number };
-  /** The document's latest address, so that a link in the header which returns to it continues the item. */
-  hash?: string;
+  accepted: PlaygroundDocument;
+  /** That of its item when this tab last read or wrote it. Absent until it has an item. */
+  revision?: number;
 }
 
-const startStrand = ({ document, opened, chosen, work }: PlaygroundState): Strand => ({
-  document,
-  opened,
-  chosen,
-  work,
-});
+const findScenario = ({ itemId }: Work): WorkItem | undefined =>
+  itemId === undefined ? undefined : findItem('scenario', itemId);
+
+function startStrand({ document, opened, chosen, work }: PlaygroundState): Strand {
+  const revision = work.isBrought ? undefined : findScenario(work)?.revision;
+  return { document, accepted: document, opened, chosen, work, revision };
+}
 
 /**
  * Saves the Playground's document in Your work. Each document that is opened gets an item of its own at its first edit,
@@ -132,14 +127,14 @@ export class WorkKeeper {
   private readonly controller: PlaygroundController;
   /** The strand of each `work` that has been on screen, since Undo can bring one back. */
   private readonly strands = new WeakMap<Work, Strand>();
-  strand: Strand;
+  private strand: Strand;
 
   constructor(controller: PlaygroundController) {
     this.controller = controller;
     this.strand = startStrand(controller.state);
     controller.store.subscribe((state, previous) => {
       if (state.work === previous.work) return;
-      this.save(previous);
+      this.save(previous, previous.document);
       this.strand = this.strands.get(state.work) ?? startStrand(state);
       this.strands.set(state.work, this.strand);
       this.takeGivenTitle();
@@ -147,10 +142,10 @@ export class WorkKeeper {
     itemStore.subscribe(() => this.takeGivenTitle());
   }
 
-  /** Says that the document which has just been opened is that of an item. */
-  continueItem(id: string): void {
-    this.strand.work.itemId = id;
-    Object.assign(this.strand, { document: this.controller.state.document, item: linkToItem(id) });
+  /** The item of the document on screen, unless another tab has changed it since. */
+  get item(): WorkItem | undefined {
+    const stored = findScenario(this.strand.work);
+    return stored?.revision === (this.strand.revision ?? stored?.revision) ? stored : undefined;
   }
 
   /** Shows a title that was given in the list, in this tab or another. */
@@ -163,37 +158,35 @@ export class WorkKeeper {
     this.controller.setView({ title: given || undefined });
   }
 
-  /** Saves what has changed. With `needsItem`, an unedited document is saved too. Returns whether it has saved. */
-  save(state = this.controller.state, needsItem = false): boolean {
-    const { strand } = this;
-    const { document } = state;
-    const { itemId, isBrought } = strand.work;
-    const isNew = !strand.item && (needsItem || isBrought === true);
-    if (document === strand.document && !isNew) return false;
-    const stored = itemId === undefined ? undefined : findItem('scenario', itemId);
-    const isCurrent = !strand.item || stored?.revision === strand.item.revision;
-    const own = stored && !stored.deletedAt && isCurrent ? stored : undefined;
+  /** Saves `document`, which may be ahead of the state's. With `needsItem`, an unedited one is saved too. */
+  save(state: PlaygroundState, document: PlaygroundDocument, needsItem = false): void {
+    const { strand, item } = this;
+    const { work } = strand;
+    const isNew = strand.revision === undefined && (needsItem || work.isBrought === true);
+    if (document === strand.document && state.document === strand.accepted && !isNew) return;
+    const stored = findScenario(work);
+    const own = item?.deletedAt ? undefined : item;
     // A change of the view alone makes no item, no copy and no new revision.
     const isEdit = isNew || !hasSameSubstance(document, strand.document);
-    if (!own && !isEdit) return false;
-    if (stored && !own && !stored.deletedAt)
+    if (!own && !isEdit) return;
+    if (stored && !item && !stored.deletedAt)
       showNotice({
         id: 'work-copy',
         text: 'Your work has a newer version of this scenario, so this one is saved as a copy.',
       });
-    const id = ((own ?? !strand.item) ? itemId : undefined) ?? newWorkId();
-    const summary = summarize(state, strand, stored);
+    const id = ((own ?? strand.revision === undefined) ? work.itemId : undefined) ?? newWorkId();
+    const summary = summarize({ ...state, document }, strand, stored);
     const isRetitled = document.view.title !== strand.document.view.title;
     // Each write below makes `takeGivenTitle` compare the item's title with that of the strand.
-    strand.document = document;
-    strand.work.itemId = id;
+    Object.assign(strand, { document, accepted: state.document });
+    work.itemId = id;
     const program = findItem('program', id);
     if (program && isRetitled) void writeItem({ ...program, name: document.view.title ?? '' });
     // A title that is typed on the page replaces one from the list.
     const header = isRetitled ? { ...summary, name: undefined } : summary;
-    if (own && !isEdit) void writeItem({ ...own, ...header, body: bodyOf(document) });
-    else scenarioWork.save(id, bodyOf(document), header);
-    strand.item = linkToItem(id);
-    return true;
+    const body = bodyOf(document, state.document);
+    if (own && !isEdit) void writeItem({ ...own, ...header, body });
+    else scenarioWork.save(id, body, header);
+    strand.revision = findScenario(work)?.revision;
   }
 }

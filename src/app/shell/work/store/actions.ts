@@ -7,15 +7,16 @@ import {
   itemStore,
   loadBodies,
   parseBackups,
+  partsOf,
   PREFIX,
   type WorkItem,
   writeItem,
   writeItems,
 } from '../../../common/store/work/items.ts';
-import { copyItem, mergeItems } from '../../../common/store/work/merge.ts';
 import { createDraft, findDraft, saveDraft } from '../../../lessons/store/drafts.ts';
 import { progressWork, switchLearner } from '../../../lessons/store/storedProgress.ts';
 import { adoptFormerScenarios } from '../../../playground/store/scenarioWork.ts';
+import { copyWhole, mergeItems } from './merge.ts';
 import { collections } from './rows.ts';
 
 const findLesson = ({ kind, id }: WorkItem) => (kind === 'lesson' ? findDraft(id)?.lesson : undefined);
@@ -29,7 +30,7 @@ export function selectItem({ kind, id }: WorkItem): void {
 /** An empty name brings back the automatic title, which a lesson does not have. */
 export function renameItem(item: WorkItem, name: string): void {
   const lesson = findLesson(item);
-  void writeItem({ ...item, name: lesson ? undefined : name });
+  void writeItem({ ...item, name: lesson ? undefined : name, from: undefined });
   if (lesson && name) saveDraft(item.id, { ...lesson, title: name });
 }
 
@@ -41,7 +42,8 @@ export async function duplicateItem({ item, title }: WorkRow): Promise<void> {
   const lesson = findLesson(item);
   if (lesson) return void createDraft({ ...lesson, title: name });
   const now = Date.now();
-  await writeItems(await copyItem(item, { name, createdAt: now, updatedAt: now, revision: now }));
+  const changes = { name, from: undefined, createdAt: now, updatedAt: now, revision: now };
+  await writeItems(await copyWhole([item, ...partsOf(item)], changes));
 }
 
 export async function downloadAll(items = [...itemStore.getState().values()]): Promise<void> {
@@ -51,10 +53,7 @@ export async function downloadAll(items = [...itemStore.getState().values()]): P
 
 /** Lists what the database has although localStorage does not know of it, as after a crash during a first visit. */
 export async function adoptStrays(): Promise<void> {
-  await takeStrayBackups(async (backups) => {
-    const { added, replaced } = await mergeItems(parseBackups(backups));
-    return writeItems([...replaced, ...added]);
-  });
+  await takeStrayBackups(async (backups) => writeItems(await mergeItems(parseBackups(backups))));
   await loadBodies();
   await adoptFormerScenarios();
   const isStray = (key: string): boolean =>

@@ -2,7 +2,7 @@ import type { WorkRow } from '../../../common/store/work/collection.ts';
 import { awaitsBody, isBookmark, type WorkItem } from '../../../common/store/work/items.ts';
 import { lessonWork } from '../../../lessons/store/drafts.ts';
 import { progressWork } from '../../../lessons/store/storedProgress.ts';
-import { EXERCISE_PREFIX, programWork } from '../../../playground/code/store/drafts.ts';
+import { programWork } from '../../../playground/code/store/drafts.ts';
 import { scenarioWork } from '../../../playground/store/scenarioWork.ts';
 
 const kindLabels = {
@@ -21,8 +21,7 @@ export const listWork = (items: ReadonlyMap<string, WorkItem>): WorkRow[] =>
     .filter(({ item, tag, isDamaged }) => isDamaged || !isBookmark({ ...item, tag }))
     .sort((a, b) => b.item.updatedAt - a.item.updatedAt);
 
-const labelOf = ({ kind, id }: WorkItem): string =>
-  kind === 'program' && id.startsWith(EXERCISE_PREFIX) ? 'Exercise' : kindLabels[kind];
+const labelOf = ({ kind, owner }: WorkItem): string => (owner === undefined ? kindLabels[kind] : 'Exercise');
 
 const timeFormat = new Intl.DateTimeFormat([], { dateStyle: 'medium', timeStyle: 'short' });
 

@@ -95,7 +95,11 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
   const shown = models.find(({ model }) => model === chosenModel) ?? models.at(0);
   // The source is either files or attempts that were already read from traces.
   const onlyFile = !('attempts' in source) && source.length === 1 ? source[0] : undefined;
-  useKeptFit('attempts' in source ? undefined : source[0], shown);
+  const keep = useKeptFit(
+    'attempts' in source ? 'traces' : source[0].name,
+    report?.models,
+    !('attempts' in source),
+  );
   const verdict = report && describeEqualCost(report);
   const notes = [
     ...doubts.map((doubt) => (value?.preview ? describeDoubt(doubt) : doubt.reason)),
@@ -142,6 +146,7 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
       {onlyFile && <OtherKindButton file={onlyFile} isKindUnclear={isKindUnclear} />}
       {shown && (
         <ModelResults
+          keep={keep}
           report={shown}
           beside={<CostChart models={models} />}
           questions={<QuestionFields options={options} onChange={setOptions} />}

@@ -8,9 +8,10 @@ import {
   tabulateGains,
 } from '../../../../analysis/attempts/describe.ts';
 import type { ModelReport } from '../../../../analysis/attempts/report.ts';
-import { fittedModelLink } from '../../fittedAttempts.ts';
 import { quote } from '../../../../input/report.ts';
 import { closeDialog } from '../../../../app/common/store/dialogs.ts';
+import { showError } from '../../../../app/common/store/errors.ts';
+import { storedLink } from '../../../../app/playground/store/scenarioWork.ts';
 import { navigate } from '../../../../app/common/store/route.ts';
 import { ReportTable } from '../../../../app/common/ReportTable.tsx';
 import { GainChart } from './AttemptCharts.tsx';
@@ -37,13 +38,15 @@ function SuspectKeys({ suspectKeys }: Pick<ModelReport, 'suspectKeys'>): ReactNo
   );
 }
 
-function openFittedModel(report: ModelReport): void {
+function openItem(id: string): void {
   closeDialog();
-  navigate(fittedModelLink(report));
+  navigate(storedLink(id));
 }
 
 interface ModelResultsProps {
   report: ModelReport;
+  /** Keeps the fitted model in Your work, and gives its item's id. */
+  keep(report: ModelReport): Promise<string>;
   /** A second chart. */
   beside: ReactNode;
   /** The fields in which the user asks about a size and a checker. */
@@ -54,7 +57,7 @@ interface ModelResultsProps {
  * One LLM's results in the user's evaluation: its figures, and the forecast for more attempts as charts and a
  * table.
  */
-export function ModelResults({ report, beside, questions }: ModelResultsProps): ReactNode {
+export function ModelResults({ report, keep, beside, questions }: ModelResultsProps): ReactNode {
   const [headers, ...rows] = tabulateGains(report);
   const hasForecast = rows.length > 0;
   return (
@@ -69,7 +72,11 @@ export function ModelResults({ report, beside, questions }: ModelResultsProps): 
           ))}
         </dl>
         {report.parameters.correlation !== null && (
-          <button type="button" className="button primary" onClick={() => openFittedModel(report)}>
+          <button
+            type="button"
+            className="button primary"
+            onClick={() => keep(report).then(openItem, showError)}
+          >
             Open in Playground
           </button>
         )}

@@ -1,10 +1,12 @@
 import type { ReactNode } from 'react';
-import { measuredDataLink } from '../../../../document/links/measuredData.ts';
+import { measuredDocument } from '../../../../document/links/measuredData.ts';
 import { MAX_MEASUREMENT_ROWS } from '../../../../input/measurements/table.ts';
 import { formatInteger } from '../../display.ts';
 import type { GroupReport, GroupSummary } from '../../groups/report.ts';
 import { createScalingTable, hasSeveralSizes } from '../../groups/scaling.ts';
 import { navigate } from '../../../../app/common/store/route.ts';
+import { keepDocument } from '../../../../app/playground/store/sameContent.ts';
+import { storedLink } from '../../../../app/playground/store/scenarioWork.ts';
 import { reportError, showTrace, type TraceSource } from '../store/library.ts';
 import { describeOutlier, describeScoreSource } from '../../groups/format.ts';
 import { AgentKeyPicker } from '../AgentKeyPicker.tsx';
@@ -25,7 +27,7 @@ async function openScaling({ connection }: TraceSource, report: GroupReport): Pr
   const name = `${formatInteger(table.rows.length)} traces`;
   if (table.rows.length > MAX_MEASUREMENT_ROWS)
     throw new RangeError(`Scaling: ${name}; expected at most ${formatInteger(MAX_MEASUREMENT_ROWS)}.`);
-  navigate(measuredDataLink({ ...table, name, alone: true }));
+  navigate(storedLink(await keepDocument(measuredDocument({ ...table, name, alone: true }), name)));
 }
 
 function ScalingButton({ source, report }: { source: TraceSource; report: GroupReport }): ReactNode {

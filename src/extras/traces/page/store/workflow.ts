@@ -4,13 +4,16 @@
  */
 import { createStore } from 'zustand/vanilla';
 import { learnedWorkflowDocument } from '../../workflow/learnedWorkflow.ts';
-import { encodeLink } from '../../../../document/links/link.ts';
+import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { formatCount } from '../../../../document/format.ts';
 import { describePilot, LIMITS_OF_PREDICTION } from '../../workflow/describe.ts';
 import type { LearnedWorkflow } from '../../workflow/learn.ts';
 import type { WorkRule } from '../../workflow/nodes.ts';
 import { priceNodes, withPrices } from '../../workflow/prices.ts';
 import { pendingNoteStore } from '../../../../app/common/store/handover.ts';
 import { navigate, sectionOf } from '../../../../app/common/store/route.ts';
+import { keepDocument } from '../../../../app/playground/store/sameContent.ts';
+import { storedLink } from '../../../../app/playground/store/scenarioWork.ts';
 import type { TraceConnection } from './connection.ts';
 import { library, openFiles, reportError } from './library.ts';
 import { priceStore, toPricing } from './prices.ts';
@@ -18,8 +21,9 @@ import { priceStore, toPricing } from './prices.ts';
 export interface ShownWorkflow {
   connection: TraceConnection;
   learned: LearnedWorkflow;
-  /** The Playground's fragment. */
-  link: string;
+  document: PlaygroundDocument;
+  /** Its item in Your work, once it is shown. A workflow that cannot run yet has none. */
+  itemId?: string;
   warnings: string[];
 }
 
@@ -29,21 +33,28 @@ export const workflowStore = createStore<ShownWorkflow | null>(() => null);
 async function learn(connection: TraceConnection, work?: WorkRule): Promise<ShownWorkflow> {
   const learned = await connection.guard(connection.remote.learnWorkflow(work));
   const prices = priceNodes(learned, toPricing(priceStore.getState()));
-  const link = encodeLink(learnedWorkflowDocument(learned, withPrices(learned.workflow, prices)));
+  const document = learnedWorkflowDocument(learned, withPrices(learned.workflow, prices));
   return {
     connection,
     learned,
-    link,
+    document,
     warnings: [...learned.warnings, ...learned.limitWarnings.map(({ text }) => text), ...prices.warnings],
   };
 }
 
-const showDialog = (shown: ShownWorkflow): void => workflowStore.setState(shown, true);
+const keep = ({ document, learned }: ShownWorkflow): Promise<string> =>
+  keepDocument(document, formatCount(learned.recorded.length, 'traced run'));
+
+async function showDialog(shown: ShownWorkflow): Promise<void> {
+  const { missesTime, missesTokens, needsWork, work } = shown.learned;
+  const canRun = !(missesTime || missesTokens || (needsWork && !work));
+  workflowStore.setState({ ...shown, itemId: canRun ? await keep(shown) : undefined }, true);
+}
 
 export const closeWorkflow = (): void => workflowStore.setState(null, true);
 
 export const showWorkflow = (connection: TraceConnection, work?: WorkRule): void =>
-  void learn(connection, work).then(showDialog, reportError);
+  void learn(connection, work).then(showDialog).catch(reportError);
 
 /**
  * Opens traces that were dropped on another section, and goes on to the Playground if they are runs of one workflow
@@ -66,8 +77,9 @@ export async function openDroppedTraces(files: readonly File[]): Promise<void> {
     lines: [LIMITS_OF_PREDICTION],
     link: { label: 'Show the laws', hash: 'traces?workflow' },
   };
-  pendingNoteStore.setState({ hash: shown.link, report }, true);
-  navigate(shown.link);
+  const itemId = await keep(shown);
+  pendingNoteStore.setState({ itemId, report }, true);
+  navigate(storedLink(itemId));
 }
 
 /** Shows the laws of the latest import that has a workflow, if it is still open. */

@@ -15,6 +15,7 @@ import type { LearnedWorkflow } from '../../workflow/learn.ts';
 import type { WorkRule } from '../../workflow/nodes.ts';
 import { Dialog } from '../../../../app/common/Dialog.tsx';
 import type { TraceSource } from '../store/library.ts';
+import { storedLink } from '../../../../app/playground/store/scenarioWork.ts';
 import { closeWorkflow, type ShownWorkflow, showWorkflow, workflowStore } from '../store/workflow.ts';
 import './workflow.css';
 
@@ -90,7 +91,7 @@ function LawTable({ workflow }: Pick<LearnedWorkflow, 'workflow'>): ReactNode {
 export function WorkflowDialog(): ReactNode {
   const shown = useStore(workflowStore);
   if (!shown) return null;
-  const { workflow, server, recorded, widths, needsWork, work, missesTime, missesTokens } = shown.learned;
+  const { workflow, server, recorded, widths, needsWork, work } = shown.learned;
   return (
     <Dialog title={TITLE} className="traces-dialog workflow-dialog" onClose={closeWorkflow}>
       <p>
@@ -104,14 +105,19 @@ export function WorkflowDialog(): ReactNode {
         <p key={warning}>{warning}</p>
       ))}
       <p className="muted">
-        {LIMITS_OF_PREDICTION} The link holds the nodes’ names and numbers, and no other text.
+        {LIMITS_OF_PREDICTION} Your work keeps the nodes’ names and numbers, and no other text.
       </p>
-      {missesTime || missesTokens || (needsWork && !work) ? (
+      {shown.itemId === undefined ? (
         <button type="button" className="button primary" disabled>
           Open in Playground
         </button>
       ) : (
-        <a className="button primary" href={`#${shown.link}`} onClick={closeWorkflow} data-autofocus>
+        <a
+          className="button primary"
+          href={`#${storedLink(shown.itemId)}`}
+          onClick={closeWorkflow}
+          data-autofocus
+        >
           Open in Playground
         </a>
       )}

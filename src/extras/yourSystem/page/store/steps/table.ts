@@ -14,6 +14,8 @@ import { parseLimit, type RangeOf, readBudget, type TypedTime } from './typing.t
 /** A batch ends with its slowest task, which exponential times make far slower than real ones are. */
 const ASSUMED_SPREAD = 0.5;
 const FIRST_BATCH = 100;
+/** A smaller number without a unit is no limit on tokens. */
+const MIN_TOKEN_LIMIT = 1000;
 /** The first guess at the arrivals is this share of what the agents could finish at most. */
 const FIRST_LOAD = 0.6;
 
@@ -97,10 +99,11 @@ export function readLimit(
   const limits = parseLimit(typed, step, rangeOf);
   const { rate, rateSeconds } = limits;
   const isNewPeriod = step.rate === 0 || rateSeconds !== step.rateSeconds;
+  // A pass cannot use more than the limit holds, so a smaller limit is one of another kind.
+  const isSameKind = rate >= (lacksTokens(step) ? MIN_TOKEN_LIMIT : step.uses);
   return {
     ...limits,
-    budget: readBudget(typed, step.budget),
-    // A pass cannot use more than the limit holds, so a smaller limit is one of another kind.
+    budget: readBudget(typed, isSameKind ? step.budget : undefined),
     uses: rate >= step.uses ? step.uses : Math.min(1, rate || 1),
     resets: rate > 0 && (isNewPeriod ? rateSeconds > SECONDS_PER_HOUR : step.resets),
   };
