@@ -23,7 +23,7 @@ test('a dropped table of attempts gives a forecast, and opens in the Playground'
   expect(await findings(page)).toEqual([]);
   const [, forecast] = /a vote of 64 is forecast to solve ([\d.]+%)/.exec(await dialog.innerText()) ?? [];
   await dialog.getByRole('button', { name: 'Open in Playground' }).click();
-  await expect(page.getByRole('heading', { name: 'Attempts fitted to your evaluation' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Results', level: 1 })).toBeVisible();
   await expect(page.getByText(`voting is forecast to solve ${forecast} with 64 attempts`)).toBeVisible();
 });
 

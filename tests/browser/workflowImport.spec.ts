@@ -60,6 +60,14 @@ test('LangGraph runs open beside their simulation, and one width gets a question
   await page.getByRole('link', { name: 'Open in Playground' }).click();
   await expect(page.getByRole('heading', { name: 'Your workflow' })).toBeVisible();
   await expect(page.getByText(/simulation noise only.*fixed in total/)).toBeVisible();
+  await expect(page).toHaveURL(/#playground\?stored=/);
+  await lab.button('Main menu').click();
+  await lab.button('Your work').click();
+  await expect(page.getByRole('dialog').getByRole('listitem')).toHaveText([
+    /5 traced runs/,
+    /10 traced runs/,
+  ]);
+  await page.keyboard.press('Escape');
 
   await paste(page, 'flowchart LR\nplan --> write --> review');
   await expect(page.getByRole('status', { name: 'Report' })).toContainText('read as a workflow: 3 nodes');

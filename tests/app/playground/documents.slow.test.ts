@@ -285,7 +285,7 @@ describe('the address', () => {
       eraseAll();
       await url.read(address);
       expect(controller.state.document.view.measured).toBeUndefined();
-      expect(notices()).toMatchObject([{ text: expect.stringContaining('a link from Share') }]);
+      expect(notices()).toMatchObject([{ text: expect.stringContaining('could not be opened') }]);
     });
 
     it('let no file replace a page that was opened while it loaded', async () => {

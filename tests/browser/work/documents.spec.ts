@@ -3,8 +3,9 @@ import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { dropFile } from '../dropFile.ts';
 import { expect, test } from '../playground/fixture.ts';
-import { listIn, openList } from './fixture.ts';
-import { renameStep, stepNameIn } from './kinds.ts';
+import { readLink } from '../readLink.ts';
+import { listIn, openFromList, openList } from './fixture.ts';
+import { appendLine, renameStep, stepNameIn } from './kinds.ts';
 
 test('a system has one name, and a pasted pipeline is another system', async ({ playground: app, page }) => {
   await app.open('your-system');
@@ -123,4 +124,63 @@ test('Share waits for a file that is loading', async ({ playground: app, page })
   await expect(dialog).toContainText('Opening friends.txt');
   await page.evaluate(() => dispatchEvent(new Event('release')));
   await expect(dialog.getByRole('textbox').first()).toHaveValue(/#v2\./);
+});
+
+test('a dropped table stays out of the address, and Share holds only the columns in use', async ({
+  playground: app,
+  page,
+}) => {
+  await app.open('playground?example=raft');
+  const rows = [1, 2, 4, 8].map((threads) => `${threads},${9 * threads + 1},u${threads}@example.org`);
+  await app.dropFile('load.csv', ['threads,throughput,email', ...rows].join('\n'));
+  await expect(page).toHaveURL(/#playground\?stored=\w+$/);
+  await page.reload();
+  await app.button('Share').click();
+  const share = page.getByRole('dialog', { name: 'Share' });
+  await expect(share).toContainText('hold your data from load.csv: the columns “threads” and “throughput”');
+  const { view } = await readLink(await share.getByRole('textbox', { name: 'Link' }).inputValue());
+  expect(view.measured?.rows.at(-1)).toEqual([8, 73]);
+  expect(JSON.stringify(view)).not.toContain('example.org');
+  await page.keyboard.press('Escape');
+  await expect(app.report).toHaveCount(0);
+
+  await app.click('Remove data');
+  await expect(page).toHaveURL(/#v2\./);
+  await openFromList(app, /load\.csv/);
+  await expect(app.button('Remove data')).toBeVisible();
+  await app.open('playground?example=raft');
+  await openList(app);
+  await app.button('Duplicate load.csv').dblclick();
+  await expect(listIn(page).getByRole('listitem')).toHaveText([/load\.csv \(copy\)/, /load\.csv/]);
+  await app.button('Delete load.csv').click();
+  await listIn(page).getByText('Deleted (1)').click();
+  await app.button('Erase 1 item for good').click();
+  await page.keyboard.press('Escape');
+  await page.goBack();
+  await expect(page.getByRole('alert')).toContainText('Ask whoever sent its address for a link from Share');
+  await expect(app.button('Remove data')).toHaveCount(0);
+});
+
+test('each model of an evaluation is listed', async ({ playground: app, page }) => {
+  await app.open('playground?example=raft');
+  const attempts = ['small', 'large'].flatMap((model, seed) =>
+    Array.from(
+      { length: 60 },
+      (_, row) => `q${Math.floor(row / 4)},${model},${row % 12 < 7 + seed !== row % 5 < 1}`,
+    ),
+  );
+  await dropFile(page, 'quiz.csv', ['task,model,correct', ...attempts].join('\n'));
+  await app.button('Open in Playground').click();
+  await expect(page).toHaveURL(/#playground\?stored=\w+$/);
+  const rows = await openList(app);
+  await expect(rows).toHaveCount(2);
+  for (const model of ['small', 'large'])
+    await expect(rows.filter({ hasText: `Quiz · ${model}` })).toHaveCount(1);
+});
+
+test('the Code tab downloads the source alone', async ({ playground: app, page }) => {
+  await app.open('playground?example=scale-free-gossip');
+  await app.show('Code');
+  await appendLine(page, '// Mine');
+  expect(await app.download('Download the source')).toMatch(/^[^]*\n\/\/ Mine$/);
 });
