@@ -36,7 +36,7 @@ const edits: readonly Edit[] = [
   },
   {
     name: 'a selected design',
-    start: 'playground?example=raft',
+    start: 'playground?example=team-designs',
     make: ({ page }) => firstRun(page).click(),
     shows: ({ page }, turn) => expect(firstRun(page)).toHaveAttribute('aria-pressed', String(turn % 2 === 1)),
   },
