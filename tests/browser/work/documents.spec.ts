@@ -135,6 +135,7 @@ test('a dropped table stays out of the address, and Share holds only the columns
   await app.dropFile('load.csv', ['threads,throughput,email', ...rows].join('\n'));
   await expect(page).toHaveURL(/#playground\?stored=\w+$/);
   await page.reload();
+  await app.settle();
   await app.button('Share').click();
   const share = page.getByRole('dialog', { name: 'Share' });
   await expect(share).toContainText('hold your data from load.csv: the columns “threads” and “throughput”');
