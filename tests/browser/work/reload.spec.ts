@@ -11,7 +11,7 @@ interface Edit {
   /** Brings the control on screen. */
   prepare?(app: PlaygroundDriver): Promise<void>;
   /** Makes the edit for the nth time, from 1, and waits for nothing. */
-  make(app: PlaygroundDriver, turn: number): Promise<void>;
+  make(app: PlaygroundDriver, turn: number): Promise<unknown>;
   shows(app: PlaygroundDriver, turn: number): Promise<void>;
 }
 
@@ -77,7 +77,7 @@ const edits: readonly Edit[] = [
     name: 'a module',
     start: 'playground?example=scale-free-gossip',
     prepare: (app) => reachParameter(app.page, app.picker('Topology'), 'Topology'),
-    make: async (app, turn) => void (await app.picker('Topology').selectOption(topologies[turn % 2])),
+    make: (app, turn) => app.picker('Topology').selectOption(topologies[turn % 2]),
     async shows(app, turn) {
       await reachParameter(app.page, app.picker('Topology'), 'Topology');
       await expect(app.picker('Topology').locator(':checked')).toHaveText(topologies[turn % 2]);
