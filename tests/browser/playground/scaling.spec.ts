@@ -106,7 +106,7 @@ test('a table that can be read in two ways is fitted once the user has chosen', 
   await expect(playground.view).toContainText(/Throughput grows.* from 19\.9 to 159/);
 });
 
-test('a dropped table is fitted, and stays in the link', async ({ playground, page }) => {
+test('a dropped table is fitted, and survives a reload', async ({ playground, page }) => {
   const throughput = (n: number) => (50 * n) / (1 + 0.02 * (n - 1) + 0.001 * n * (n - 1));
   const rows = [2, 8, 8, 24, 48, 96].map((n) => `${n};${throughput(n)};${n / throughput(n)}`);
   await playground.openExample('raft');
@@ -114,10 +114,9 @@ test('a dropped table is fitted, and stays in the link', async ({ playground, pa
   await expect(playground.view).toContainText('The fitted law peaks at 613 near 31 users.');
   await playground.choose('Value', 'latency');
   await expect(playground.chart('Latency')).toContainText('contention α 0.02');
-  await expect(page).toHaveURL(/#v2\./);
+  await expect(page).toHaveURL(/#playground\?stored=/);
   await playground.dropFile('short.csv', 'users,throughput\n1,10\n2,19\n');
   await expect(playground.view.getByRole('alert')).toContainText('Too few points');
-  await expect.poll(async () => (await readLink(page.url())).view.measured?.name).toBe('short.csv');
   await page.reload();
   await expect(playground.view.getByRole('alert')).toContainText('Too few points');
 });
