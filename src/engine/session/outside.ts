@@ -28,16 +28,51 @@ export function seeFromOutside(world: World): World {
   return overriding(world, { ...innocent, layers });
 }
 
-/** Removes from an update what only the kernel can know: who lies, which links are impaired, and why work failed. */
-export function removeCauses(update: SessionUpdate): void {
-  const { tables, pending } = update;
-  delete tables.byzantineChanges;
-  delete tables.causes;
-  delete update.notes;
-  delete update.links;
-  // The verdict of a run that goes on, such as a stall, is a diagnosis.
-  if (!update.finished) update.verdict = { state: 'running', text: '', time: update.time };
+const pick = <T, K extends keyof T>(from: T, keys: readonly K[]): Pick<T, K> =>
+  Object.fromEntries(keys.filter((key) => from[key] !== undefined).map((key) => [key, from[key]])) as Pick<
+    T,
+    K
+  >;
+
+const PUBLIC_FIELDS = [
+  'time',
+  'previousEventTime',
+  'end',
+  'finished',
+  'error',
+  'messageSampling',
+  'sampledUntil',
+  'pending',
+  'steps',
+  'series',
+  'commands',
+] as const;
+const PUBLIC_TABLES = [
+  'activities',
+  'submissions',
+  'tasks',
+  'leads',
+  'messages',
+  'heard',
+  'committed',
+  'alive',
+  'places',
+  'states',
+] as const;
+
+/**
+ * The parts of an update that someone outside could observe. A field or table that is not listed stays hidden, such as
+ * who lies, which links are impaired, and why work failed.
+ */
+export function publishOutside(update: SessionUpdate): SessionUpdate {
+  const { tables, pending, finished, time } = update;
   for (const messages of [tables.messages?.rows, pending?.messages]) messages?.wrong.fill(0);
   for (const rows of [tables.activities?.rows, tables.submissions?.rows, pending?.activities])
     rows?.result.set(rows.result.map((result) => (isWrong(result) ? WRONG : result)));
+  return {
+    ...pick(update, PUBLIC_FIELDS),
+    tables: pick(tables, PUBLIC_TABLES),
+    // The verdict of a run that goes on, such as a stall, is a diagnosis.
+    verdict: finished ? update.verdict : { state: 'running', text: '', time },
+  };
 }

@@ -5,6 +5,7 @@ import { type Case, figureStudy, scenarioOfCase } from '../../../src/content/mys
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { unseal } from '../../../src/engine/contract/scenario.ts';
 import { partsOf } from '../../../src/engine/open.ts';
+import { publishOutside } from '../../../src/engine/session/outside.ts';
 import { Session } from '../../../src/engine/session/session.ts';
 import { SessionService } from '../../../src/worker/session/service.ts';
 import { StudyThread } from '../../../src/worker/studies/thread.ts';
@@ -34,6 +35,15 @@ async function publish(drawn: Case): Promise<unknown[]> {
     published.push(service.inspectMessage(1, serial[row]));
   return published;
 }
+
+it('publishes no field or table of an update that is not on its list', () => {
+  const update = { time: 1, notes: {}, added: 1, tables: { alive: {}, causes: {}, added: {} } };
+  expect(publishOutside(update as never)).toEqual({
+    time: 1,
+    tables: { alive: {} },
+    verdict: { state: 'running', text: '', time: 1 },
+  });
+});
 
 describe.each(mysteryIds)('the sealed mystery %s', (id) => {
   const mystery = mysteries[id];
