@@ -12,9 +12,13 @@ const escapeCell = (text: string): string => (FORMULA.test(text) ? `'${text}` : 
 export const unescapeCell = (text: string): string =>
   text.startsWith("'") && FORMULA.test(text) ? text.slice(1) : text;
 
+/** Spreadsheets in many languages also end a cell at a semicolon, unless it is quoted. */
+const quoteCell = (text: string): string =>
+  text.includes(';') ? `"${text.replaceAll('"', '""')}"` : csvFormatRow([text]);
+
 /** One CSV record. Strings are escaped, so pass numbers as numbers. */
 export const formatCsvRow = (cells: readonly CsvCell[]): string =>
-  csvFormatRow(cells.map((cell) => (typeof cell === 'string' ? escapeCell(cell) : String(cell ?? ''))));
+  cells.map((cell) => quoteCell(typeof cell === 'string' ? escapeCell(cell) : String(cell ?? ''))).join(',');
 
 /** A CSV file that is safe to open in a spreadsheet. */
 export const formatCsv = (rows: readonly (readonly CsvCell[])[]): string =>

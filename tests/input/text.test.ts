@@ -40,6 +40,8 @@ it('explains that a workbook is not text', () => {
 
 it('escapes formulas but not numbers, and reads every text back unchanged', () => {
   expect(formatCsvRow(['=1+1', '@home', -2, null])).toBe("'=1+1,'@home,-2,");
+  // Where a semicolon ends a cell, the rest would be a formula.
+  expect(formatCsvRow(['a;=1', 'b;"c"', 'd'])).toBe('"a;=1","b;""c""",d');
   const cells = ['=1', "'=1", "'plain", ' +x', '\t1', 'a,"b"', ''];
   expect(splitRecord(formatCsvRow(cells), ',')?.map(unescapeCell)).toEqual(cells);
 });
