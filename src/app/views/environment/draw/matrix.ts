@@ -12,7 +12,14 @@ import { textWidth } from '../../drawing/draw/text.ts';
 import { writeWithin } from '../../drawing/draw/labels.ts';
 import { formatCount, formatNumber, formatRangeEnd } from '../../../common/format.ts';
 import { textColourOn } from '../../drawing/draw/encoding.ts';
-import { agentArea, type DrawnPanel, type HitArea, type Panel, type PanelContext } from './panel.ts';
+import {
+  agentArea,
+  type DrawnPanel,
+  type HitArea,
+  isCompared,
+  type Panel,
+  type PanelContext,
+} from './panel.ts';
 import {
   counterparts,
   countStyles,
@@ -170,10 +177,13 @@ function drawLabels(
         style,
       );
   }
-  // Rows that are only numbered have one name, unless the picture needs its title.
+  // Beside other runs, rows that are only numbered have one name, which stands in for the picture's title.
   const ordinary = rows.filter(({ row }) => !row.isSummary);
   const hasOneName =
-    scene.isLabelled && ordinary.length > 1 && ordinary.every(({ row }) => isNumbered(context, row));
+    scene.isLabelled &&
+    isCompared(context) &&
+    ordinary.length > 1 &&
+    ordinary.every(({ row }) => isNumbered(context, row));
   if (hasOneName) {
     const middle = mean(ordinary, ({ box }) => box.y + box.height / 2) ?? 0;
     writeWithin(surface, labelWidth, 'Agents', left - LABEL_GAP, middle, {
