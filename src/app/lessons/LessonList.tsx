@@ -14,6 +14,7 @@ import { currentProgress, progressWork } from './store/storedProgress.ts';
 import { useProgress } from './useLearner.ts';
 import { openOwnFiles } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
+import { findItem } from '../common/store/work/items.ts';
 import { formatCount } from '../common/format.ts';
 import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
@@ -70,7 +71,7 @@ function OwnLessons(): ReactNode {
       {drafts.map(([id, { lesson }]) => (
         <li key={id} className="lesson-card">
           <h2>
-            <a href={`#${editorLink(id)}`}>{lesson.title || 'Untitled'}</a>
+            <a href={`#${editorLink(id)}`}>{findItem('lesson', id)?.name || lesson.title || 'Untitled'}</a>
           </h2>
           <p className="lesson-card-footer muted">
             Your draft · {formatCount(lesson.steps.length, 'step')}

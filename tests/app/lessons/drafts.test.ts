@@ -40,6 +40,23 @@ describe('a draft', () => {
     expect(titlesOf(id)).toEqual(['A', 'B', 'C']);
   });
 
+  it('stays beside another version from a file, which keeps the id and is added once', () => {
+    const id = drafts.createDraft({ ...lesson, title: 'Edited twice' });
+    const own = draftOf(id).lesson;
+    expect(drafts.keepLesson(own, 'same.json')).toBe(id);
+    const other = { ...own, steps: own.steps.slice(1) };
+    const copy = drafts.keepLesson(other, 'other.json');
+    expect(drafts.keepLesson(other, 'again.json')).toBe(copy);
+    expect([id, copy].map(titlesOf)).toEqual([
+      ['A', 'B', 'C'],
+      ['B', 'C'],
+    ]);
+    expect(draftOf(copy)).toMatchObject({ lesson: { id }, handedOut: [{ id }] });
+    expect(findItem('lesson', copy)?.name).toBe('Edited twice (from other.json)');
+    for (const one of [id, copy])
+      expect(drafts.draftForEditing(packLesson(draftOf(one).lesson), draftOf(one).lesson)).toBe(one);
+  });
+
   it('gives a duplicated step its own id, and a file with a repeated id is refused', () => {
     const id = drafts.createDraft(lesson);
     const [first] = draftOf(id).lesson.steps;

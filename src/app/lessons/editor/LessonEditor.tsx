@@ -3,7 +3,14 @@ import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
-import { lessonWork, readDraft, saveDraft, selectDraft, selectedSteps } from '../store/drafts.ts';
+import {
+  forgetDeletedSteps,
+  lessonWork,
+  readDraft,
+  saveDraft,
+  selectDraft,
+  selectedSteps,
+} from '../store/drafts.ts';
 import { findUnsettledQuestion, handOut, settleQuestion } from '../store/handedOut.ts';
 import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
@@ -81,6 +88,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
     selectDraft(id);
     selectedSteps.set(id, selected);
   }, [id, selected]);
+  useEffect(() => forgetDeletedSteps, []);
   useEffect(() => {
     if (problem?.field && form.current) focusField(form.current, problem.field);
   }, [problem]);

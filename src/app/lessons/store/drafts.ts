@@ -1,13 +1,14 @@
 /** The lessons that the user is writing, which are saved on every change. */
 import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
+import { sortedJson } from '../../../document/links/sortedJson.ts';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { editorLink, encodeLessonFile, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
-import { showNotice } from '../../common/store/notices.ts';
+import { dismissNotice, showNotice } from '../../common/store/notices.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
-import { findItem, newWorkId } from '../../common/store/work/items.ts';
+import { findItem, newWorkId, writeItem } from '../../common/store/work/items.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { upgradeDraft } from './former/upgrade.ts';
 import { withFrozenIds } from './identity.ts';
@@ -110,20 +111,34 @@ function continueLesson(id: string, original: Lesson): void {
   writeDraft(id, { lesson, handedOut: [first], sameQuestions: [] });
 }
 
-const contentOf = ({ id: _id, revision: _revision, models: _models, ...content }: Lesson): string =>
-  JSON.stringify(content);
+const contentOf = (lesson: object): string =>
+  sortedJson({
+    ...lesson,
+    format: undefined,
+    version: undefined,
+    id: undefined,
+    revision: undefined,
+    models: undefined,
+  });
 
-/** The id of a draft that has this lesson or a later version. A new one keeps the lesson's id, and so its answers. */
-export function keepLesson(lesson: Lesson): string {
+const versionsOf = ({ lesson, handedOut }: Draft): Lesson[] => [lesson, ...handedOut];
+
+/**
+ * Adds a file's lesson to the drafts, unless one has the same content, and returns the draft's id. The draft keeps the
+ * lesson's id, and so its answers. `written` is the lesson as the file has it, before loading filled it in.
+ */
+export function keepLesson(lesson: Lesson, fileName: string, written: object = lesson): string {
   const original = withFrozenIds(lesson);
-  const holdsIt = ({ lesson: own, handedOut }: Draft): boolean =>
-    own.id === original.id &&
-    ((own.revision ?? 0) >= (lesson.revision ?? Infinity) ||
-      [own, ...handedOut].some((version) => contentOf(version) === contentOf(original)));
-  const known = listDrafts().find(([, draft]) => holdsIt(draft));
+  const contents = [original, written].map(contentOf);
+  const siblings = listDrafts().filter(([, draft]) => draft.lesson.id === original.id);
+  const known = siblings.find(([, draft]) =>
+    versionsOf(draft).some((one) => contents.includes(contentOf(one))),
+  );
   if (known) return known[0];
   const id = newWorkId();
   continueLesson(id, lesson);
+  const item = findItem('lesson', id);
+  if (item && siblings.length > 0) void writeItem({ ...item, name: `${lesson.title} (from ${fileName})` });
   return id;
 }
 
@@ -135,16 +150,18 @@ export function draftForEditing(address: string, lesson: Lesson): string {
   const original = withFrozenIds(lesson);
   const isShared = address.startsWith(PACKED_PREFIX);
   const drafts = listDrafts().map(([id, draft]) => ({ ...draft, id }));
-  const own = isShared ? drafts.find((draft) => draft.lesson.id === original.id) : undefined;
-  // A file that was changed by hand still has its draft's revision, and gets a draft of its own.
-  const isAhead = own && (own.lesson.revision ?? 0) > (lesson.revision ?? Infinity);
+  const siblings = isShared ? drafts.filter((draft) => draft.lesson.id === original.id) : [];
   const isSame = (version: Lesson): boolean => contentOf(version) === contentOf(original);
-  if (own && (isAhead || packLesson(own.lesson) === address || own.handedOut.some(isSame))) return own.id;
+  // A file that was changed by hand still has its draft's revision, and gets a draft of its own.
+  const own =
+    siblings.find((draft) => packLesson(draft.lesson) === address || draft.handedOut.some(isSame)) ??
+    siblings.find((draft) => (draft.lesson.revision ?? 0) > (lesson.revision ?? Infinity));
+  if (own) return own.id;
   const untouched = drafts.find((draft) => isSame(draft.lesson));
   if (untouched) return untouched.id;
   const id = createDraft(original);
   if (!isShared) return id;
-  if (own ?? lesson.id === undefined) continueLesson(id, lesson);
+  if (siblings.length > 0 || lesson.id === undefined) continueLesson(id, lesson);
   else
     showNotice({
       id: 'lesson-copy',
@@ -154,8 +171,13 @@ export function draftForEditing(address: string, lesson: Lesson): string {
   return id;
 }
 
-/** The steps that Undo can bring back, the latest last. They last until their notice is closed. */
+/** The steps that Undo can bring back, the latest last. They last until their notice or the editor is closed. */
 let deletedSteps: { draftId: string; index: number; step: Step }[] = [];
+
+export function forgetDeletedSteps(): void {
+  deletedSteps = [];
+  dismissNotice('deleted-step');
+}
 
 function offerUndo(): void {
   const deleted = deletedSteps.at(-1);
@@ -172,7 +194,7 @@ function offerUndo(): void {
     id: 'deleted-step',
     text: `Deleted “${step.title}”${others}.`,
     action: { label: 'Undo', run: restore },
-    onDismiss: () => (deletedSteps = []),
+    onDismiss: forgetDeletedSteps,
   });
 }
 

@@ -14,11 +14,11 @@ export async function takeLessonFile(file: File): Promise<string> {
   // A lesson without steps cannot be played, so it opens in the editor. Its other fields are checked as usual.
   if (Array.isArray(json?.steps) && json.steps.length === 0) {
     const fields = withContext(file.name, () => readLessonFields({ ...json, steps: [{}] }));
-    return editorLink(keepLesson({ ...fields, steps: [] }));
+    return editorLink(keepLesson({ ...fields, steps: [] }, file.name));
   }
   const address = await packLessonFile(file);
   const { lesson, progressKey } = await openLesson(address);
   const isBuiltIn = builtInLessons.some(({ id }) => id === progressKey);
-  if (lesson.teacherNotes !== false && !isBuiltIn) keepLesson(lesson);
+  if (lesson.teacherNotes !== false && !isBuiltIn) keepLesson(lesson, file.name, json);
   return lessonLink(address);
 }
