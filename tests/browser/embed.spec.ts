@@ -35,6 +35,9 @@ test('a lesson with a stored answer leaves its host the scroll position and the 
 
   await page.goto('about:blank');
   await openHost('lessons/gossip/1', 1100, 'localhost');
+  const question = page.frameLocator('iframe').getByRole('group', { name: 'Earlier answers' });
+  // A real click would scroll the host and take its focus.
+  await question.getByRole('button', { name: 'Continue' }).dispatchEvent('click');
   await expect(verdict).toBeVisible();
   expect(await readScroll(page)).toBe(0);
   await expect(page.getByRole('textbox')).toBeFocused();

@@ -1,70 +1,96 @@
 import { type ReactNode, useState } from 'react';
 import { MAX_TITLE_LENGTH } from '../../teaching/lessons/lesson.ts';
 import { downloadFile, fileNameOf } from '../common/download.ts';
-import { handIn } from './store/learner.ts';
+import { bringIntoView } from '../common/hostPage.ts';
+import { showError } from '../common/store/errors.ts';
+import { showNotice } from '../common/store/notices.ts';
+import { eraseLearner, handIn } from './store/learner.ts';
 import type { OpenedLesson } from './store/storedProgress.ts';
 import type { Learner } from './useLearner.ts';
 
 /** Saves the reader's results as a file for the teacher. Answers that were handed in get another name only on request. */
 export function HandIn({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
-  const owner = learner.progress.name;
-  const [typed, setTyped] = useState(owner ?? '');
-  const [asksToRename, setAsksToRename] = useState(false);
-  const name = typed.trim();
+  const { name: owner, studentId = '' } = learner.progress;
+  const [typed, setTyped] = useState({ name: owner ?? '', studentId });
+  const [stage, setStage] = useState<'typing' | 'renaming' | 'saved'>('typing');
+  const name = typed.name.trim();
   function save(): void {
-    setAsksToRename(false);
-    learner.confirm();
     const fileName = `${fileNameOf(`${name} ${opened.lesson.title}`)}.result.json`;
-    downloadFile(fileName, 'application/json', handIn(opened, name));
+    downloadFile(fileName, 'application/json', handIn(opened, name, typed.studentId.trim() || undefined));
+    setStage('saved');
   }
+  function remove(): void {
+    const text = 'Your answers to this lesson and your name were removed from this browser.';
+    eraseLearner(learner.id).then(() => showNotice({ id: 'learner-removed', text }), showError);
+    learner.startAfresh();
+  }
+  const field = (key: keyof typeof typed, label: string) => ({
+    className: 'input',
+    'aria-label': label,
+    placeholder: label,
+    // The browser would otherwise remember what was typed, and suggest it to the next student.
+    autoComplete: 'off',
+    maxLength: MAX_TITLE_LENGTH,
+    value: typed[key],
+    onChange({ target }: { target: HTMLInputElement }): void {
+      setTyped({ ...typed, [key]: target.value });
+      setStage('typing');
+    },
+  });
   return (
     <section aria-label="Hand in">
       <h2>Hand in</h2>
       <form
-        className="share-row"
+        className="share-row lesson-hand-in"
         onSubmit={(event) => {
           event.preventDefault();
-          if (owner && owner !== name) setAsksToRename(true);
+          if (owner && owner !== name) setStage('renaming');
           else save();
         }}
       >
+        <input {...field('name', 'Your name')} required pattern=".*\S.*" />
         <input
-          className="input"
-          aria-label="Your name"
-          placeholder="Your name"
-          autoComplete="name"
-          required
-          pattern=".*\S.*"
-          maxLength={MAX_TITLE_LENGTH}
-          value={typed}
-          onChange={({ target }) => {
-            setTyped(target.value);
-            setAsksToRename(false);
-          }}
+          {...field('studentId', 'Email or student id (optional)')}
+          autoCapitalize="none"
+          spellCheck={false}
         />
         <button type="submit" className="button">
           Download result file
         </button>
       </form>
-      {asksToRename && (
-        <div className="share-field share-warning" role="alert">
+      {stage === 'renaming' && (
+        <div ref={bringIntoView} className="share-field share-warning" role="alert">
           <p>
-            These answers were handed in as <strong>{owner}</strong>. Are they yours?
+            These answers were handed in as <strong>{owner}</strong>. Is the new name a correction, or are you
+            another student? Your teacher sees both names after a correction.
           </p>
           <div className="share-row">
             <button type="button" className="button" onClick={save}>
-              Yes, change the name
+              Correct the name
             </button>
             <button type="button" className="button" onClick={learner.startAfresh}>
-              No, start afresh
+              I am another student
+            </button>
+          </div>
+        </div>
+      )}
+      {stage === 'saved' && (
+        <div ref={bringIntoView} className="share-field share-warning" role="status">
+          <p>
+            Do others use this computer? Once you have sent the file, delete it from the downloads, and remove
+            your answers here. That cannot be undone.
+          </p>
+          <div className="share-row">
+            <button type="button" className="button" onClick={remove}>
+              Remove my answers and name
             </button>
           </div>
         </div>
       )}
       <p className="muted">
-        The file holds your name, your first answer to each prediction and mystery, your attempts and code,
-        and any use of Hint or Show a solution. It also has a random id for this browser, and how many people
-        had begun the lesson in it. Nothing is uploaded: send it to your teacher yourself.
+        The file holds what you type here, your first answer to each prediction and mystery, your attempts and
+        code, and any use of Hint or Show a solution. It also has a random id for this browser, and how many
+        people had begun the lesson in it. Nothing is uploaded: send it to your teacher yourself.
       </p>
     </section>
   );

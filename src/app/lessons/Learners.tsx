@@ -2,9 +2,14 @@
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
 import { findItem } from '../common/store/work/items.ts';
+import { usePageTitle } from '../common/usePageTitle.ts';
+import { turnSlide } from '../share/store/slideDeck.ts';
+import { LessonActions } from './LessonActions.tsx';
+import { PageHeading } from './PageHeading.tsx';
 import type { Progress } from './store/progress.ts';
-import { listLearners, progressWork } from './store/storedProgress.ts';
+import { listLearners, type OpenedLesson, progressWork } from './store/storedProgress.ts';
 import type { Learner } from './useLearner.ts';
+import { useClicker } from './usePosition.ts';
 
 const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
 
@@ -15,22 +20,36 @@ function describeAnswers(learner: string, { name }: Progress): string {
   return time ? `the answers from ${dateFormat.format(time)}` : 'earlier answers';
 }
 
-/** Asks whether to continue with the answers on screen. It blocks nothing. */
-export function ContinueBar({ learner }: { learner: Learner }): ReactNode {
+/** Takes the place of a lesson or tour until the reader has said whether its stored answers are theirs. */
+export function WhoseAnswers({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
+  const { id, lesson } = opened;
   const { name } = learner.progress;
+  usePageTitle(lesson.title);
+  // An embedding slide deck must not get stuck here.
+  useClicker(
+    () => turnSlide('prev'),
+    () => turnSlide('next'),
+  );
   return (
-    <div className="lesson-doubt" aria-live="polite">
-      {learner.isInDoubt && (
-        <div className="lesson-continue" role="group" aria-label="Earlier answers">
-          <strong>This browser has earlier answers.</strong>
+    <div className="lesson-player">
+      <div className="lesson-whose-bar">
+        <LessonActions id={id} lesson={lesson} />
+      </div>
+      <div className="lesson-whose" role="group" aria-label="Earlier answers">
+        <strong>{lesson.title}</strong>
+        <PageHeading alwaysTakesFocus>Are these answers yours?</PageHeading>
+        <p>
+          This browser has {describeAnswers(learner.id, learner.progress)}. Starting afresh sets them aside.
+        </p>
+        <div className="share-row">
           <button type="button" className="button" onClick={learner.confirm}>
-            <span>{name ? `Continue as ${name}` : 'Continue'}</span>
+            {name ? `Continue as ${name}` : 'Continue'}
           </button>
           <button type="button" className="button" onClick={learner.startAfresh}>
             Start afresh
           </button>
         </div>
-      )}
+      </div>
     </div>
   );
 }

@@ -1,7 +1,16 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
 import { type Lesson, notesLabel, stepIdOf, toStudentCopy } from '../../teaching/lessons/lesson.ts';
-import { editorLink, lessonLink, packLesson, toStudentId } from '../../teaching/lessons/links.ts';
+import {
+  caseLink,
+  editorLink,
+  lessonLink,
+  packLesson,
+  type SharedCase,
+  toStudentId,
+} from '../../teaching/lessons/links.ts';
+import { useCaseChoice } from './mystery/useCaseChoice.tsx';
+import type { ShownCase } from './mystery/useShownCase.ts';
 import { draftForEditing } from './store/drafts.ts';
 import { handOut } from './store/handedOut.ts';
 import { siteUrl } from '../common/siteUrl.ts';
@@ -20,15 +29,16 @@ interface LessonActionsProps {
   lesson: Lesson;
   /** The number of the step on screen; absent on the summary. */
   step?: number;
+  shownCase?: ShownCase;
 }
 
-function qrTarget({ id, lesson, step }: LessonActionsProps): QrTarget {
-  const url = `${siteUrl()}#${lessonLink(toStudentId(id, lesson), step)}`;
+function qrTarget({ id, lesson, step }: LessonActionsProps, sharedCase?: SharedCase): QrTarget {
+  const url = `${siteUrl()}#${caseLink(toStudentId(id, lesson), step, sharedCase)}`;
   if (url.length <= MAX_QR_LENGTH || step === undefined) return { url };
   // The step keeps its id, or else its work would be stored as that of the lesson's first step.
   const only = { ...lesson.steps[step - 1], id: stepIdOf(lesson.steps[step - 1], step - 1) };
   const excerpt = packLesson(toStudentCopy({ id: lesson.id, title: lesson.title, steps: [only] }));
-  const excerptUrl = `${siteUrl()}#${lessonLink(excerpt)}`;
+  const excerptUrl = `${siteUrl()}#${caseLink(excerpt, 1, sharedCase)}`;
   if (excerptUrl.length > MAX_QR_LENGTH) return { url };
   return {
     url: excerptUrl,
@@ -41,6 +51,7 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
   const { id, lesson } = props;
   const isPresenting = useStore(presentingStore);
   const [isSharing, setSharing] = useState(false);
+  const { sharedCase, field } = useCaseChoice(props.shownCase);
   const edit = (): void => navigate(editorLink(draftForEditing(id, lesson)));
   function share(): void {
     handOut(lesson);
@@ -51,7 +62,7 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
     handOut(lesson);
     startPresenting();
   }
-  if (isPresenting) return <PresenterTools qrTarget={() => qrTarget(props)} />;
+  if (isPresenting) return <PresenterTools qrTarget={() => qrTarget(props, sharedCase)} qrOptions={field} />;
   return (
     <>
       {lesson.teacherNotes !== false && (

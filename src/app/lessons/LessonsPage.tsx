@@ -24,6 +24,7 @@ interface OpenedLessonProps {
   page?: string;
   /** Those that an embedded lesson has put in its link. */
   answers?: string;
+  sharedCase?: string;
 }
 
 async function openWithAnswers({ id, page, answers }: OpenedLessonProps): ReturnType<typeof openLesson> {
@@ -36,7 +37,7 @@ async function openWithAnswers({ id, page, answers }: OpenedLessonProps): Return
 }
 
 function OpenedLesson(props: OpenedLessonProps): ReactNode {
-  const { id, page } = props;
+  const { id, page, sharedCase } = props;
   const { value: opened, error } = useAsync(id, () => openWithAnswers(props));
   if (error !== undefined) return <LessonList problem={`The lesson could not be opened. ${error}`} />;
   if (!opened)
@@ -47,7 +48,7 @@ function OpenedLesson(props: OpenedLessonProps): ReactNode {
     );
   const { lesson } = opened;
   if (page === 'notes' && lesson.teacherNotes !== false) return <TeacherNotes id={id} lesson={lesson} />;
-  const player = <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ ...opened, page }} />;
+  const player = <Lazy load={lesson.tour ? loadTour : loadPlayer} props={{ ...opened, page, sharedCase }} />;
   return isEmbedded() ? <Lazy load={loadEmbedded} props={{ opened, children: player }} /> : player;
 }
 
@@ -58,6 +59,7 @@ export function LessonsPage({ hash, visit }: Route): ReactNode {
   const { name, query } = splitFragment(hash);
   const [, id, page] = name.split('/');
   const answers = query?.get('answers') ?? undefined;
+  const sharedCase = query?.get('case') ?? undefined;
   // A link with answers opens its lesson anew, also if that is on screen.
   const [broughtAt, setBroughtAt] = useState(visit);
   if (answers !== undefined && broughtAt !== visit) setBroughtAt(visit);
@@ -70,7 +72,7 @@ export function LessonsPage({ hash, visit }: Route): ReactNode {
       {!id && <LessonList />}
       {isEditor && <Lazy key={page} load={loadEditor} props={{ id: page }} />}
       {id === RESULTS_ID && <Lazy load={loadResults} props={{}} />}
-      {isLesson && <OpenedLesson key={`${broughtAt} ${id}`} id={id} page={page} answers={answers} />}
+      {isLesson && <OpenedLesson key={`${broughtAt} ${id}`} {...{ id, page, answers, sharedCase }} />}
     </>
   );
 }

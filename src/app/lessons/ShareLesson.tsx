@@ -1,8 +1,8 @@
 import { type ReactNode, useMemo, useState } from 'react';
 import type { Lesson } from '../../teaching/lessons/lesson.ts';
 import {
+  caseLink,
   encodeLessonFile,
-  lessonLink,
   PACKED_PREFIX,
   toSharedCopy,
   toStudentId,
@@ -11,6 +11,8 @@ import { Checkbox } from '../share/Checkbox.tsx';
 import { ShareLinks } from '../share/ShareLinks.tsx';
 import { Dialog } from '../common/Dialog.tsx';
 import { downloadFile, fileNameOf } from '../common/download.ts';
+import { useCaseChoice } from './mystery/useCaseChoice.tsx';
+import type { ShownCase } from './mystery/useShownCase.ts';
 
 export function saveLesson(lesson: Lesson): void {
   const extension = lesson.teacherNotes === false ? '.student.lesson.json' : '.lesson.json';
@@ -22,6 +24,7 @@ interface ShareLessonProps {
   lesson: Lesson;
   /** The number of the step on screen. */
   step?: number;
+  shownCase?: ShownCase;
   onClose(): void;
 }
 
@@ -29,9 +32,12 @@ interface ShareLessonProps {
  * The dialog that shares a lesson as a link or a file: by default the students' copy, which has no teacher's
  * notes.
  */
-export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): ReactNode {
+export function ShareLesson({ id, lesson, step, shownCase, onClose }: ShareLessonProps): ReactNode {
   const [startsAtStep, setStartsAtStep] = useState(false);
   const [isForTeacher, setForTeacher] = useState(false);
+  const { sharedCase, field } = useCaseChoice(shownCase);
+  const isOneCase = typeof sharedCase === 'number';
+  const isAtStep = startsAtStep || isOneCase;
   const shared = useMemo(
     () => (isForTeacher ? { id, lesson } : { id: toStudentId(id, lesson), lesson: toSharedCopy(id, lesson) }),
     [id, lesson, isForTeacher],
@@ -41,8 +47,14 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
   return (
     <Dialog title="Share lesson" onClose={onClose}>
       <div className="share-form">
+        {field}
         {step !== undefined && (
-          <Checkbox label={`Open at step ${step}`} checked={startsAtStep} onChange={setStartsAtStep} />
+          <Checkbox
+            label={`Open at step ${step}`}
+            checked={isAtStep}
+            disabled={isOneCase}
+            onChange={setStartsAtStep}
+          />
         )}
         {hasTeacherCopy && (
           <Checkbox
@@ -63,7 +75,7 @@ export function ShareLesson({ id, lesson, step, onClose }: ShareLessonProps): Re
         )}
         <ShareLinks
           title={lesson.title}
-          hash={lessonLink(shared.id, startsAtStep ? step : undefined)}
+          hash={caseLink(shared.id, isAtStep ? step : undefined, sharedCase)}
           documents={lesson.steps.map(({ playground }) => playground)}
         >
           <button type="button" className="button" onClick={() => saveLesson(shared.lesson)}>

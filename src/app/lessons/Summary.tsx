@@ -44,11 +44,9 @@ export function Summary({ opened, learner }: { opened: OpenedLesson; learner: Le
         <a className="button" href="#lessons">
           All lessons
         </a>
-        {!learner.isInDoubt && (
-          <button type="button" className="button" onClick={learner.startAfresh}>
-            Start afresh
-          </button>
-        )}
+        <button type="button" className="button" onClick={learner.startAfresh}>
+          Start afresh
+        </button>
         <EarlierLearners progressKey={progressKey} learner={learner} />
       </div>
       <HandIn opened={opened} learner={learner} />

@@ -19,7 +19,7 @@ const isJustReloaded = (): boolean =>
     .getEntriesByType('navigation')
     .some((entry) => entry instanceof PerformanceNavigationTiming && entry.type === 'reload');
 
-/** Calls `onArrive` when the lesson is opened or returned to, and when Present is pressed. Someone else may have come. */
+/** Calls `onArrive` when the lesson on screen is opened again or returned to, and when Present is pressed. Someone else may have come. */
 function useArrivals(onArrive: () => void): void {
   const visit = useStore(routeStore, (route) => route.visit);
   const arrive = useEffectEvent(onArrive);
@@ -37,9 +37,7 @@ function useArrivals(onArrive: () => void): void {
     return () => removeEventListener('popstate', checkEntry);
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- each navigation has its own entry
   }, [visit]);
-  // Back from elsewhere and a restored session also find the mark.
   useEffect(() => {
-    if (!isJustReloaded()) arrive();
     const checkReturn = ({ persisted }: PageTransitionEvent): void => (persisted ? arrive() : undefined);
     addEventListener('pageshow', checkReturn);
     return () => removeEventListener('pageshow', checkReturn);
@@ -54,7 +52,7 @@ export interface Learner {
   /** The page on screen. The summary follows the last step. */
   index: number;
   goTo(index: number): void;
-  /** Their answers were there when the lesson was opened or presented, or another tab has turned to them. */
+  /** Their answers were there when the lesson was opened or presented, or another tab has turned to them. They must not show. */
   isInDoubt: boolean;
   confirm(): void;
   startAfresh(): void;
@@ -66,23 +64,32 @@ export function useLearner(props: PlayerProps): Learner {
   const { progressKey, lesson } = props;
   const progress = useProgress(progressKey);
   const id = currentLearner(progressKey);
-  // The learner whom this tab knows to be at the screen.
-  const [confirmed, setConfirmed] = useState<string | undefined>(id);
+  const doubt = (): string | undefined => (hasAnswers(props) ? undefined : currentLearner(progressKey));
+  // The learner whom this tab knows to be at the screen. A reload neither asks again nor settles an open question.
+  const [confirmed, setConfirmed] = useState(() =>
+    isJustReloaded() && !history.state?.isInDoubt ? id : doubt(),
+  );
   const confirm = (): void => setConfirmed(currentLearner(progressKey));
+  const isInDoubt = confirmed !== id && hasAnswers(props);
   // It comes first, so that the address of a resumed step is the one that `useArrivals` sees.
-  const [index, goTo] = usePosition(props);
-  useArrivals(() => (hasAnswers(props) ? setConfirmed(undefined) : confirm()));
+  const [index, goTo] = usePosition(props, !isInDoubt);
+  useArrivals(() => setConfirmed(doubt()));
+  useEffect(() => {
+    if (Boolean(history.state?.isInDoubt) !== isInDoubt)
+      updateHistory('replaceState', { ...history.state, isInDoubt });
+  });
   return {
     id,
     progress,
     index,
     goTo,
-    isInDoubt: confirmed !== id && hasAnswers(props),
+    isInDoubt,
     confirm,
     startAfresh() {
       startAfresh(props);
       confirm();
-      goTo(0);
+      // A link that names a case is meant for its step.
+      if (props.sharedCase === undefined) goTo(0);
     },
     goBackTo(other) {
       goBackTo(props, other);

@@ -17,18 +17,18 @@ export function useClicker(onPrevious: () => void, onNext: () => void): void {
 export interface PlayerProps extends OpenedLesson {
   /** A step number or "summary". Without one the lesson resumes. */
   page?: string;
+  /** The text of the link's `SharedCase`, which is not checked yet. */
+  sharedCase?: string;
 }
 
 /** The state of a history entry that the reader has had on screen, or has made by moving between steps. */
 export const LESSON_ENTRY = { isInLesson: true };
 
 /** The index of the page on screen, kept in the URL and in the reader's progress. The summary follows the last step. */
-export function usePosition({
-  id,
-  progressKey,
-  lesson,
-  page,
-}: PlayerProps): [number, (index: number) => void] {
+export function usePosition(
+  { id, progressKey, lesson, page }: PlayerProps,
+  isOwnProgress: boolean,
+): [number, (index: number) => void] {
   const { steps, tour } = lesson;
   const visit = useStore(routeStore, (route) => route.visit);
   const numbers = steps.map((_, index) => index + 1);
@@ -44,9 +44,9 @@ export function usePosition({
   // A tour has no summary, and is finished on its last step.
   const reached = index === pages.length - 1 ? steps.length : index;
   useEffect(() => {
-    if (findPlace(lesson, currentProgress(progressKey)) === reached) return;
+    if (!isOwnProgress || findPlace(lesson, currentProgress(progressKey)) === reached) return;
     updateProgress({ id, progressKey, lesson }, () => ({ step: reached, stepId: undefined }));
-  }, [id, progressKey, lesson, reached]);
+  }, [id, progressKey, lesson, reached, isOwnProgress]);
   useEffect(() => {
     if (isNamed) return;
     replaceHash(link);

@@ -33,11 +33,37 @@ function ActionButton({ icon: Icon, label, onClick }: ActionButtonProps): ReactN
 
 const currentPage = (): QrTarget => ({ url: siteUrl() + location.hash });
 
+interface QrDialogProps {
+  target: QrTarget;
+  children: ReactNode;
+  onClose: () => void;
+}
+
+function QrDialog({ target: { url, note }, children, onClose }: QrDialogProps): ReactNode {
+  return (
+    <Dialog title="Open this on your device" onClose={onClose}>
+      <div className="share-form">
+        <QrCode url={url} />
+        {url.length <= MAX_TYPED_LENGTH && <p className="share-url">{url}</p>}
+        {children}
+        {note && <p className="share-warning">{note}</p>}
+        <LinkWarnings url={url} />
+      </div>
+    </Dialog>
+  );
+}
+
+interface PresenterToolsProps {
+  qrTarget?: () => QrTarget;
+  /** Choices of what the QR code opens. */
+  qrOptions?: ReactNode;
+}
+
 /** The buttons and keys of a presentation: Q for the QR code, B to blank the screen, Escape to leave. */
-export function PresenterTools({ qrTarget = currentPage }: { qrTarget?(): QrTarget }): ReactNode {
-  const [target, setTarget] = useState<QrTarget | null>(null);
+export function PresenterTools({ qrTarget = currentPage, qrOptions }: PresenterToolsProps): ReactNode {
+  const [showsQrCode, setShowsQrCode] = useState(false);
   const [isBlank, setBlank] = useState(false);
-  const showQrCode = (): void => setTarget(qrTarget());
+  const showQrCode = (): void => setShowsQrCode(true);
   useShortcuts({
     q: showQrCode,
     b: () => setBlank(!isBlank),
@@ -47,7 +73,7 @@ export function PresenterTools({ qrTarget = currentPage }: { qrTarget?(): QrTarg
   });
   return (
     // oxlint-disable-next-line jsx-a11y/no-static-element-interactions -- the keys come from its buttons
-    <div className="share-presenter" onKeyDown={(event) => readKey(event) === 'q' && setTarget(null)}>
+    <div className="share-presenter" onKeyDown={(event) => readKey(event) === 'q' && setShowsQrCode(false)}>
       <ActionButton icon={QrIcon} label="QR code" onClick={showQrCode} />
       <ActionButton icon={Minimize} label="Exit" onClick={stopPresenting} />
       {isBlank && (
@@ -58,15 +84,10 @@ export function PresenterTools({ qrTarget = currentPage }: { qrTarget?(): QrTarg
           onClick={() => setBlank(false)}
         />
       )}
-      {target && (
-        <Dialog title="Open this on your device" onClose={() => setTarget(null)}>
-          <div className="share-form">
-            <QrCode url={target.url} />
-            {target.url.length <= MAX_TYPED_LENGTH && <p className="share-url">{target.url}</p>}
-            {target.note && <p className="share-warning">{target.note}</p>}
-            <LinkWarnings url={target.url} />
-          </div>
-        </Dialog>
+      {showsQrCode && (
+        <QrDialog target={qrTarget()} onClose={() => setShowsQrCode(false)}>
+          {qrOptions}
+        </QrDialog>
       )}
     </div>
   );

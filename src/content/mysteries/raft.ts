@@ -6,7 +6,8 @@ const TIMEOUTS = { electionTimeoutMin: 0.3, electionTimeoutMax: 0.6 };
 export const raft: Mystery = {
   label: 'A Raft cluster that answers late',
   question: 'Why does the cluster answer late?',
-  brief: 'A Raft leader answers a command once a majority has stored it. Clients wait 250\u00a0ms.',
+  brief:
+    'A Raft leader answers a command once a majority has stored it. Clients wait 250\u00a0ms. A healthy cluster loses a few messages too.',
   agentsLabel: 'Servers',
   scenario: {
     ...plainScenario,

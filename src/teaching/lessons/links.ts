@@ -66,6 +66,13 @@ export function toStudentId(id: string, lesson: Lesson): string {
 export const lessonLink = (id: string, page?: number | 'summary' | 'notes'): string =>
   page === undefined ? `lessons/${id}` : `lessons/${id}/${page}`;
 
+/** Which case of a mystery a link opens: that of a seed, for practice, or each reader's own graded one. */
+export type SharedCase = number | 'own';
+
+/** As `lessonLink`. A link to a step with a mystery also says which case it opens. */
+export const caseLink = (id: string, step?: number, shared?: SharedCase): string =>
+  lessonLink(id, step) + (step === undefined || shared === undefined ? '' : `?case=${shared}`);
+
 export const TOUR_ID = 'when-and-why';
 
 export const editorLink = (draftId: string): string => `lessons/edit/${draftId}`;

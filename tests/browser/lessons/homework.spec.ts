@@ -58,13 +58,14 @@ test('a second student starts afresh, also in Present, and hands in only their o
   await page.goto(page.url());
   await app.press('Continue as Student 1');
   await lab.open(link);
-  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
   await app.press('Continue as Student 1');
+  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
   await app.press('Next');
   await page.goBack();
   await expect(question).toBeHidden();
   await app.press('Present');
-  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
+  await expect(question).toBeVisible();
+  await expect(app.group('Prediction')).toBeHidden();
   await app.press('Start afresh');
   await answerBoth(app, 'Right');
   expect(stepsIn(await handIn(app, 'Student 2'))).toMatchObject([{ answer: 0 }, { answer: 0 }]);
@@ -75,6 +76,95 @@ test('a second student starts afresh, also in Present, and hands in only their o
   await answerBoth(app, 'Wrong');
   expect(stepsIn(await handIn(app, 'Student 3'))).toMatchObject([{ answer: 1 }, { answer: 1 }]);
   await expect(page.getByText('You predicted 0 of 2 correctly.')).toBeVisible();
+});
+
+test('earlier answers stay hidden until the reader chooses, also after a reload', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const link = linkTo(quiz('A', 'B'));
+  await lab.open(link);
+  await app.press('Right');
+  await lab.open('lessons');
+  await lab.open(`${link}/summary`);
+  const question = app.group('Earlier answers');
+  await expect(question).toBeVisible();
+  await page.reload();
+  await page.keyboard.press('PageUp');
+  await expect(question).toBeVisible();
+  await expect(page.locator('main')).not.toContainText(/Right|You predicted|Hand in/);
+  await app.press('Continue');
+  await page.reload();
+  await expect(page.getByText('You predicted 1 of 1 correctly.')).toBeVisible();
+});
+
+test('a student corrects her name, hands in with her id, and leaves nothing behind', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open('lessons/programming');
+  await page.getByRole('textbox', { name: /Program/ }).pressSequentially('// Private');
+  await handIn(app, 'Studnet 1');
+  await app.input('Your name').fill('Student; 1');
+  await app.input('Email or student id (optional)').fill('s1@example.org');
+  await app.press('Download result file');
+  const file = await app.save('Correct the name');
+  const stored = () => page.evaluate(() => JSON.stringify(localStorage));
+  for (const text of ['Private', 'Studnet', 'Student;', 's1@']) expect(await stored()).toContain(text);
+  await app.press('Remove my answers and name');
+  await expect(page.getByText('were removed from this browser')).toBeVisible();
+  // A backup would bring them back at the next start.
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: /Program/ })).not.toContainText('Private');
+  expect(await stored()).not.toMatch(/Private|Studnet|Student;|s1@/);
+
+  await lab.open('lessons/results');
+  await expect(app.button('Add files')).toBeVisible();
+  await page.locator('input[type=file]').setInputFiles(file);
+  await expect(page.getByRole('row', { name: /^Student; 1/ })).toContainText(
+    /name corrected from Studnet 1.*s1@example.org/,
+  );
+  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toMatch(
+    /^Name,Email or student id,.*\n"Student; 1",s1@example.org,/,
+  );
+});
+
+test('Download all leaves out an earlier learner and her programs, unless she is ticked', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const program = page.getByRole('textbox', { name: /Program/ });
+  await lab.open('lessons/programming');
+  await program.pressSequentially('// First');
+  await handIn(app, 'Student 1');
+  await app.input('Your name').fill('Student 2');
+  await app.press('Download result file');
+  await app.press('I am another student');
+  await program.pressSequentially('// Second');
+  await app.press('Your work');
+  const own = readFileSync(await app.save('Download all'), 'utf8');
+  expect(own).toContain('// Second');
+  expect(own).not.toMatch(/\/\/ First|Student 1/);
+  await expect(page.getByText(/The file leaves out “.*Student 1”/)).toBeVisible();
+  await page.getByRole('checkbox', { name: /Student 1/ }).check();
+  const all = readFileSync(await app.save('Download all'), 'utf8');
+  for (const text of ['// First', 'Student 1', '// Second']) expect(all).toContain(text);
+});
+
+test('the notice of a deleted step ends with the editor', async ({ app, lab, page }) => {
+  await lab.open('lessons');
+  await app.press('New lesson');
+  await app.picker('Append a built-in lesson').selectOption({ label: 'How gossip spreads' });
+  await page
+    .getByRole('button', { name: /^Delete/ })
+    .first()
+    .click();
+  await expect(app.button('Undo')).toBeVisible();
+  await lab.open('lessons');
+  await expect(app.button('Undo')).toBeHidden();
 });
 
 test('Back into a lesson asks whose answers it shows', async ({ app, lab, page }) => {
@@ -104,9 +194,10 @@ test('a tab that was left open asks before it takes another tab’s student for 
   await second.page.goto(`${address}#${link}`);
   await second.press('Start afresh');
   await second.press('Wrong');
-  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
   await expect(app.group('Earlier answers')).toBeVisible();
   await expect(second.group('Earlier answers')).toBeHidden();
+  await app.press('Continue');
+  await expect(app.group('Prediction')).toContainText('You chose: Wrong');
   await app.picker('Lesson step').selectOption('Summary');
   await app.picker('Go back to').selectOption({ index: 1 });
   await expect(app.group('Earlier answers')).toBeHidden();
@@ -146,6 +237,7 @@ test('a student resumes at her step after it has moved, and the summary lists wh
   await app.picker('Lesson step').selectOption({ index: 1 });
   await expect(app.stepTitle).toHaveText('B');
   await lab.open(linkTo(quiz('B', 'A')));
+  await app.press('Continue');
   await expect(app.picker('Lesson step')).toHaveValue('0');
   await expect(app.stepTitle).toHaveText('B');
   await app.picker('Lesson step').selectOption('Summary');
@@ -186,7 +278,7 @@ test('two students share a browser, and are graded after a typo is mended', asyn
   await page.locator('input[type=file]').setInputFiles([first, second]);
   const gradebook = readFileSync(await app.save('Download CSV'), 'utf8');
   expect(gradebook).toMatch(
-    /\nStudent 1,1,0,0,A,1,.*,\nStudent 2,0,0,0,B,0,.*,second start on this computer\n/,
+    /\nStudent 1,,1,0,0,A,1,.*,\nStudent 2,,0,0,0,B,0,.*,second start on this computer\n/,
   );
 });
 
@@ -248,7 +340,7 @@ test('the editor asks which earlier option each reworded one is, and the marks f
   await lab.open('lessons/results');
   await expect(app.button('Add files')).toBeVisible();
   await page.locator('input[type=file]').setInputFiles(result);
-  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain('\nStudent 1,1,0,0,B,1,');
+  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain('\nStudent 1,,1,0,0,B,1,');
 });
 
 test('an answer in a question step is graded, and own and begun lessons stand first', async ({
@@ -313,21 +405,13 @@ test('an embedded lesson takes its answers and programs to a tab with other stor
   await page.goto(`${address}#${linkTo(lesson)}`);
   await app.press('Right');
   await page.goto(href);
+  await app.press('Continue');
   await expect(program).toContainText('// Mine');
   await expect(page).toHaveURL(/\/2$/);
   expect(stepsIn(await handIn(app, 'Student 1'))).toMatchObject([
     { answer: 1 },
     { program: { source: expect.stringContaining('// Mine') } },
   ]);
-});
-
-test('the question whether to continue leaves a low slide its slider', async ({ app, lab, page }) => {
-  await page.setViewportSize({ width: 1280, height: 585 });
-  await lab.open('lessons/when-and-why/2');
-  await app.group('Your guess').getByRole('button').first().click();
-  await app.press('Present');
-  await expect(app.group('Earlier answers')).toBeVisible();
-  await expect(page.getByRole('slider', { name: 'Agents' }).first()).toBeInViewport({ ratio: 1 });
 });
 
 test('the tour keeps a guess and its place, and its ending counts the guesses', async ({
@@ -343,8 +427,10 @@ test('the tour keeps a guess and its place, and its ending counts the guesses', 
   await lab.open('lessons');
   await page.reload();
   await page.getByRole('link', { name: 'Take the tour' }).click();
+  await app.press('Continue');
   await expect(app.group('Your guess')).toContainText(`You guessed right: ${guess}`);
   await lab.open(`lessons/when-and-why/${steps.length}`);
+  await app.press('Continue');
   await expect(async () => {
     await page.keyboard.press('PageDown');
     await expect(page.getByText('You guessed 1 of 1 right.')).toBeVisible({ timeout: 1000 });

@@ -41,6 +41,94 @@ test('an answer in another tab is the first one here too', async ({ context, lab
   await expect(page.locator('.mystery-outcome')).toContainText('so this case earns no mark');
 });
 
+test('a shared case is practice for both sides, and survives a turn of the page', async ({
+  app,
+  lab,
+  page,
+}) => {
+  const body = page.locator('.lesson-body');
+  await lab.open('lessons');
+  await fixSeed(page, 2);
+  await page.getByRole('link', { name: 'Find the cause', exact: true }).click();
+  await expect(body).toContainText('Your first answer counts.');
+  await fixSeed(page, 0);
+  await app.press('Share');
+  await expect(page.getByRole('radio', { name: /^A case for each/ })).toBeChecked();
+  await expect(app.input('Link')).toHaveValue(/student.find-the-cause$/);
+  await page.getByRole('radio', { name: /^This case/ }).check();
+  await expect(app.input('Link')).toHaveValue(/student.find-the-cause\/1\?case=2$/);
+  const link = await app.input('Link').inputValue();
+  await page.keyboard.press('Escape');
+  await expect(body).toContainText('Practice earns no mark.');
+
+  await app.input('Voters value').fill('21');
+  await app.input('Voters value').press('Enter');
+  await app.press('Next');
+  await app.press('Back');
+  await expect(body.getByRole('img', { name: /This case: \d+% with 11, \d+% with 21\./ })).toBeVisible();
+  await app.press('Back to your graded case');
+  await page.getByLabel('They make the same mistakes').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  await expect(body).toContainText('Not the cause');
+
+  await page.goto(link);
+  await app.press('Start afresh');
+  await page.getByLabel('They make the same mistakes').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  await expect(body).toContainText('Right first time.');
+  await app.press('Present');
+  await app.press('QR code');
+  await page.getByRole('radio', { name: /^This case/ }).check();
+  expect(await app.scanQrCode()).toBe(link);
+  await page.getByRole('radio', { name: /^A case for each/ }).check();
+  const linkForEach = await app.scanQrCode();
+  await page.keyboard.press('Escape');
+  await page.goto(linkForEach);
+  await expect(body).toContainText('Your first answer counts.');
+  await app.input('Lesson step').selectOption('Summary');
+  await expect(app.group('Still open').getByRole('button')).toHaveCount(6);
+});
+
+test('an embed of 800 px leads to the causes, and opens the Playground in a tab', async ({
+  app,
+  address,
+  page,
+}) => {
+  await page.setViewportSize({ width: 800, height: 640 });
+  await page.goto(`${address}?embed#lessons/student.find-the-cause/1?case=2`);
+  await expect(app.button('Pick the cause')).toBeInViewport({ ratio: 1 });
+  await app.press('Pick the cause');
+  await expect(app.button('Repair')).toBeInViewport();
+  await page.getByLabel('All are little better than chance').check();
+  await app.press('Repair: Ask 45 voters');
+  await expect(page.locator('.mystery-figures')).toHaveText(
+    /With 11 7\d%\s*After the repair 7\d%\s*Healthy 100%/,
+  );
+  await app.press('Undo it and look again');
+  await page.getByLabel('They make the same mistakes').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  const playground = page.getByRole('link', { name: 'Open in the Playground' });
+  await expect(playground).toHaveAttribute('target', '_blank');
+  await expect(playground).toHaveAttribute('href', /^\?#/);
+});
+
+test('the three figures of a repair stay on one line in Present', async ({ app, lab, page }) => {
+  await lab.open('lessons/find-the-cause/6');
+  await expect(page.locator('.lesson-body')).toContainText('A healthy cluster loses a few messages too.');
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await lab.open('lessons/find-the-cause/3?case=4');
+  await app.press('Present');
+  await page.getByLabel('The lock is held too long').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  const figures = page.locator('.mystery-figures');
+  await expect(figures).toHaveText(/After the repair \d+\/s\s*Healthy \d{3}\/s/);
+  const tops = await figures
+    .locator('strong')
+    .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().top));
+  expect(tops).toEqual([tops[0], tops[0], tops[0]]);
+  expect(await figures.evaluate((box) => box.scrollWidth - box.clientWidth)).toBe(0);
+});
+
 test('a student diagnoses two cases, and the lecturer gets the marks', async ({ app, lab, page }) => {
   const body = page.locator('.lesson-body');
   const figures = page.locator('.mystery-figures');

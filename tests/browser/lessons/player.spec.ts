@@ -34,6 +34,7 @@ test('a prediction hides the result, crashes solve a challenge, and progress sur
   await lab.open('lessons');
   await page.reload();
   await page.getByRole('link', { name: 'Consensus and quorums', exact: true }).click();
+  await app.press('Continue');
   await expect(page).toHaveURL(/#lessons\/consensus\/3$/);
   await expect(app.stepTitle).toBeFocused();
   await expect(app.chart('Commits after 3 s').getByRole('img').first()).toHaveAccessibleName(

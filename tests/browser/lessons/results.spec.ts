@@ -8,6 +8,7 @@ test('a student hands in a file, and the lecturer verifies it', async ({ app, la
   await lab.open('lessons/student.gossip/1');
   await app.group('Prediction').getByRole('button').first().click();
   await lab.open('lessons/student.gossip/5');
+  await app.press('Continue');
   await app.check('Not solved yet.');
   await expect(app.button('Check')).toBeVisible();
   await expect(app.button('Show a solution')).toBeHidden();
@@ -59,6 +60,7 @@ test('Next forfeits no prediction, and neither a hint nor a Check that was left 
   await expect(page).toHaveURL(/\/2$/);
   await app.press('Reveal without answering');
   await lab.open('lessons/student.gossip/5');
+  await app.press('Continue');
   await app.press('Hint');
   // In one task, so that the check cannot finish in between.
   await app.button('Check').evaluate((check: HTMLElement) => {

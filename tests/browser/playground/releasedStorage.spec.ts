@@ -27,6 +27,7 @@ test('the drafts, answers and scores that release 0.3 stored come back', async (
     [links.lessonDraft, 'Follow agent zero'],
   ]) {
     await page.goto(new URL(link, page.url()).href);
+    if (/^#lessons\/(?!edit)/.test(link)) await playground.button('Continue').click();
     await expect(page.getByText(text).first()).toBeVisible();
   }
 });

@@ -12,5 +12,8 @@ export async function openList(app: PlaygroundDriver): Promise<Locator> {
 }
 
 export async function openFromList(app: PlaygroundDriver, row: RegExp, position = 0): Promise<void> {
-  await (await openList(app)).filter({ hasText: row }).nth(position).getByRole('link').click();
+  const item = (await openList(app)).filter({ hasText: row }).nth(position);
+  const hasAnswers = (await item.innerText()).includes('Lesson progress');
+  await item.getByRole('link').click();
+  if (hasAnswers) await app.button('Continue').click();
 }

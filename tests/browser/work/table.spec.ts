@@ -196,6 +196,7 @@ test('a row of progress opens its own learner’s answers', async ({ playground:
   const [kind] = kinds.filter(({ name }) => name === 'progress in a lesson');
   await begin(app, kind);
   await openFromList(app, kind.row);
+  await kind.shows(app, 1);
   await app.button('Start afresh').click();
   for (const version of [1, 2]) await make(app, kind, version);
   await kind.shows(app, 2);

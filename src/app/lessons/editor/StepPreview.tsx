@@ -5,11 +5,13 @@ import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
 import { ActionPanel } from '../ActionPanel.tsx';
 import { MysteryStep } from '../mystery/MysteryStep.tsx';
+import type { ShownCase } from '../mystery/useShownCase.ts';
 import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
 import { StepText } from '../StepText.tsx';
 import { type CheckedAttempt, readAttempts, withAttempt } from '../store/attempts.ts';
+import { drawSeed } from '../store/cases.ts';
 import { toSolution } from '../store/changes.ts';
 import type { Answer } from '../store/progress.ts';
 import type { WorkEvent } from '../store/work.ts';
@@ -31,6 +33,19 @@ function completePart(challenge: Challenge | undefined): Challenge | undefined {
   return challenge && challenge.seconds > 0 && goals.length > 0 ? { ...challenge, goals } : undefined;
 }
 
+/** A case that looks graded, although no answer is kept. */
+function usePreviewCase(): Omit<ShownCase, 'mystery'> {
+  const [{ seed, sizes }, setCase] = useState(() => ({ seed: drawSeed(), sizes: [] as number[] }));
+  return {
+    seed,
+    sizes,
+    graded: {},
+    record() {},
+    recordSize: (agents) => setCase({ seed, sizes: [...sizes, agents] }),
+    practise: (other = seed) => setCase({ seed: other, sizes: [] }),
+  };
+}
+
 /** A draft's step as a student will see it. Nothing is stored, except a solution that the author chooses to keep. */
 export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const { playground, prediction, challenge } = step;
@@ -38,6 +53,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const [answer, setAnswer] = useState<Answer>({});
   const [attempts, setAttempts] = useState<readonly CheckedAttempt[]>([]);
   const [solution, setSolution] = useState<Solution>();
+  const previewCase = usePreviewCase();
   const verdict = useVerdict(controller, step, PREVIEW_ID);
   const isConcealed = prediction !== undefined && answer.answer === undefined;
   const isWaiting = prediction !== undefined && !isConcealed && verdict.isPending;
@@ -93,7 +109,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
           <MeasuredContext value={verdict.onMeasured}>
             {step.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
             {step.mystery && (
-              <MysteryStep controller={controller} id={step.mystery} work={{}} onWork={recordCheck}>
+              <MysteryStep controller={controller} shown={{ ...previewCase, mystery: step.mystery }}>
                 {text}
               </MysteryStep>
             )}

@@ -1,6 +1,8 @@
-import { type ReactNode, useEffect, useMemo, useState } from 'react';
+import { ArrowDown } from 'lucide-react';
+import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
 import type { Case, Diagnosis, Mystery } from '../../../content/mysteries/mystery.ts';
 import { Slider } from '../../common/controls/Slider.tsx';
+import { bringIntoView, takeFocus } from '../../common/hostPage.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import type { Host } from '../../playground/host.ts';
 import { Playground } from '../../playground/Playground.tsx';
@@ -58,6 +60,9 @@ interface CaseViewProps {
   first?: Diagnosis;
   /** The right cause has been named, there or here. */
   isFound?: boolean;
+  /** The sizes that the student has tried, besides the case's own. */
+  visited: readonly number[];
+  onVisit: (agents: number) => void;
   /** Gets every answer to a graded case. */
   onAnswer?: (diagnosis: Diagnosis) => void;
   /** The step's text. */
@@ -72,6 +77,8 @@ export function CaseView({
   drawn,
   first,
   isFound,
+  visited,
+  onVisit,
   onAnswer,
   children,
   renderLinks,
@@ -86,13 +93,13 @@ export function CaseView({
   const isRevealed = named === drawn.cause;
   const [isRepaired, setRepaired] = useState(isRevealed);
   const [size, setSize] = useState(ownSize);
-  const [visited, setVisited] = useState([ownSize]);
-  const tried = isRevealed ? sizes : sizes.filter((one) => visited.includes(one));
+  const tried = isRevealed ? sizes : sizes.filter((one) => one === ownSize || visited.includes(one));
   const inquiry = { drawn, agents: size, repaired: isRepaired ? named : undefined, isRevealed };
   const run = useRun(controller, inquiry);
   const figures = useFigures(inquiry, tried);
   const host = useMemo(() => hostOf(mystery), [mystery]);
   const runStyle = useRunStyle();
+  const taskBox = useRef<HTMLDivElement>(null);
   const isGraded = onAnswer !== undefined;
 
   /** A repair is judged at the case's own size, and another size is tried without it. */
@@ -103,7 +110,7 @@ export function CaseView({
   function trySize(typed: number): void {
     const nearest = sizes.reduce((a, b) => (Math.abs(b - typed) < Math.abs(a - typed) ? b : a));
     setSize(nearest);
-    setVisited([...visited, nearest]);
+    if (!tried.includes(nearest)) onVisit(nearest);
     setRepaired(false);
   }
   function repair(diagnosis: Diagnosis): void {
@@ -111,6 +118,10 @@ export function CaseView({
     setGiven([...given, diagnosis]);
     switchRepair(true);
     controller.select(null);
+  }
+  function showTask(): void {
+    bringIntoView(taskBox.current);
+    takeFocus(taskBox.current);
   }
 
   const error = run.error ?? figures.error;
@@ -126,10 +137,16 @@ export function CaseView({
         aria-label={figure.label}
         title={`${figure.label}, mean of ${figure.seeds} finished runs`}
       >
-        <Figure kind="broken" label="This case" value={before} />
+        {/* A repair that changes the size leaves only this figure at the earlier one. */}
+        <Figure kind="broken" label={size === run.agents ? 'This case' : `With ${size}`} value={before} />
         {isRepaired && <Figure kind="repaired" label="After the repair" value={after} />}
-        <Figure kind="healthy" label="Healthy" value={formatFigure(mystery, figures.healthy(size))} />
+        <Figure kind="healthy" label="Healthy" value={formatFigure(mystery, figures.healthy(run.agents))} />
       </div>
+      {!isRepaired && !isRevealed && (
+        <button type="button" className="button mystery-onward" onClick={showTask}>
+          <ArrowDown /> Pick the cause
+        </button>
+      )}
       {error !== undefined && (
         <p className="shell-error" role="alert">
           This step cannot run. {error}
@@ -139,7 +156,7 @@ export function CaseView({
   );
   const isWrong = isRepaired && !isRevealed;
   const task = (
-    <div className="lesson-panel mystery-task">
+    <div ref={taskBox} className="lesson-panel mystery-task" tabIndex={-1}>
       <Slider
         label={mystery.agentsLabel}
         help="Each size that you try adds a dot to the chart."
@@ -163,7 +180,7 @@ export function CaseView({
         <DiagnosisForm
           mystery={mystery}
           ruledOut={answers.map(({ cause }) => cause)}
-          isGraded={isGraded && answers.length === 0}
+          stake={isGraded ? answers.length === 0 && 'Your first answer counts.' : 'Practice earns no mark.'}
           onRepair={repair}
         />
       )}

@@ -12,13 +12,13 @@ interface DiagnosisFormProps {
   mystery: Mystery;
   /** The ids of the causes whose repair has failed. */
   ruledOut: readonly string[];
-  /** The next answer earns the mark, or loses it. */
-  isGraded: boolean;
+  /** Says whether the next answer counts. */
+  stake: ReactNode;
   onRepair(diagnosis: Diagnosis): void;
 }
 
 /** The student picks a cause and its guilty agents. A click on an agent in any view names it too. */
-export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: DiagnosisFormProps): ReactNode {
+export function DiagnosisForm({ mystery, ruledOut, stake, onRepair }: DiagnosisFormProps): ReactNode {
   const group = useId();
   const controller = useController();
   const data = useOptionalSession()?.data;
@@ -54,7 +54,7 @@ export function DiagnosisForm({ mystery, ruledOut, isGraded, onRepair }: Diagnos
   return (
     <fieldset className="mystery-diagnosis">
       <legend>
-        What is the cause? {isGraded && <small className="muted">Your first answer counts.</small>}
+        What is the cause? <small className="muted">{stake}</small>
       </legend>
       {mystery.causes.map((one) => (
         <div key={one.id} className="mystery-cause">

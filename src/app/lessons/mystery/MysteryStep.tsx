@@ -1,43 +1,27 @@
-import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
+import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { mysteries, type MysteryId } from '../../../content/mysteries/index.ts';
+import { mysteries } from '../../../content/mysteries/index.ts';
 import { type Diagnosis, drawCase } from '../../../content/mysteries/mystery.ts';
 import { presentingStore } from '../../common/store/presentation.ts';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
-import type { CaseWork } from '../store/cases.ts';
-import type { StepWork } from '../store/progress.ts';
-import type { WorkEvent } from '../store/work.ts';
+import { drawSeed } from '../store/cases.ts';
 import { CaseView } from './CaseView.tsx';
+import type { ShownCase } from './useShownCase.ts';
 
 interface MysteryStepProps {
   controller: PlaygroundController;
-  id: MysteryId;
-  /** The learner's work on the step, which holds their seed and their first answer. */
-  work: StepWork;
-  onWork: (event: WorkEvent) => void;
+  shown: ShownCase;
   /** The step's text. */
   children: ReactNode;
 }
 
-const drawSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0];
-
 /** A lesson step with a mystery. The learner's own case is graded, and any further ones are for practice. */
-export function MysteryStep({ controller, id, work, onWork, children }: MysteryStepProps): ReactNode {
+export function MysteryStep({ controller, shown, children }: MysteryStepProps): ReactNode {
+  const { mystery, seed, graded } = shown;
   const isPresenting = useStore(presentingStore);
-  const [newSeed] = useState(drawSeed);
-  const [practiceSeed, setPracticeSeed] = useState<number>();
-  const own = work.cases?.[id] ?? {};
-  const record = (added: CaseWork): void => onWork({ kind: 'investigated', mystery: id, work: added });
-  const isDrawn = own.seed !== undefined;
-  const keepSeed = useEffectEvent(() => record({ seed: newSeed }));
-  useEffect(() => {
-    if (!isDrawn) keepSeed();
-  }, [isDrawn]);
-  const isPractice = practiceSeed !== undefined;
-  const seed = practiceSeed ?? own.seed ?? newSeed;
-  const drawn = drawCase(mysteries[id], seed);
+  const drawn = drawCase(mysteries[mystery], seed);
   const onAnswer = (first: Diagnosis): void =>
-    record({ seed, first, ...(first.cause === drawn.cause.id && { isFound: true }) });
+    shown.record({ first, ...(first.cause === drawn.cause.id && { isFound: true }) });
   const renderLinks = (isRevealed: boolean): ReactNode => (
     <p className="mystery-links">
       {(isRevealed || isPresenting) && (
@@ -45,13 +29,13 @@ export function MysteryStep({ controller, id, work, onWork, children }: MysteryS
           type="button"
           className="button"
           title="For practice: it earns no mark"
-          onClick={() => setPracticeSeed(drawSeed())}
+          onClick={() => shown.practise(drawSeed())}
         >
           Another case
         </button>
       )}
-      {isPractice && (
-        <button type="button" className="link" onClick={() => setPracticeSeed(undefined)}>
+      {!graded && (
+        <button type="button" className="link" onClick={() => shown.practise()}>
           Back to your graded case
         </button>
       )}
@@ -59,11 +43,13 @@ export function MysteryStep({ controller, id, work, onWork, children }: MysteryS
   );
   return (
     <CaseView
-      key={`${id} ${seed}`}
+      key={`${mystery} ${seed}`}
       controller={controller}
       drawn={drawn}
+      visited={shown.sizes}
+      onVisit={shown.recordSize}
       renderLinks={renderLinks}
-      {...(!isPractice && { first: own.first, isFound: own.isFound, onAnswer })}
+      {...(graded && { first: graded.first, isFound: graded.isFound, onAnswer })}
     >
       {children}
     </CaseView>

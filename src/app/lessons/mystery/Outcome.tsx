@@ -8,6 +8,7 @@ import {
 } from '../../../content/mysteries/mystery.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { takeFocus } from '../../common/hostPage.ts';
+import { isEmbedded } from '../../common/store/embed.ts';
 import { useOptionalSession } from '../../playground/context.ts';
 import { documentForPlayground } from './store/documents.ts';
 
@@ -58,6 +59,7 @@ export function Reveal(props: RevealProps): ReactNode {
   const { drawn, isRepaired, onSwitch } = props;
   const { cause, guilty } = drawn;
   const data = useOptionalSession()?.data;
+  const link = `#${encodeLink(documentForPlayground(drawn))}`;
   const names = guilty.map((agent) => data?.agentName(agent)).join(' and ');
   return (
     <Outcome>
@@ -80,7 +82,13 @@ export function Reveal(props: RevealProps): ReactNode {
           {cause.repair.label}
         </label>
       </div>
-      <a href={`#${encodeLink(documentForPlayground(drawn))}`}>Open in the Playground</a>
+      <a
+        href={isEmbedded() ? `?${link}` : link}
+        target={isEmbedded() ? '_blank' : undefined}
+        rel="noreferrer"
+      >
+        Open in the Playground
+      </a>
     </Outcome>
   );
 }

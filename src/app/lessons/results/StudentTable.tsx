@@ -60,6 +60,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
   const graded = [...lesson.steps.entries()].filter(([, step]) => isGraded(step));
   const hasPredictions = lesson.steps.some(({ prediction }) => prediction);
   const hasMysteries = lesson.steps.some(({ mystery }) => mystery);
+  const hasIds = students.some(({ result }) => result.studentId);
   const hasTasks = lesson.steps.some(hasTask);
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
@@ -68,6 +69,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
         <thead>
           <tr>
             <th scope="col">Name</th>
+            {hasIds && <th scope="col">Email or student id</th>}
             {hasPredictions && <th scope="col">Predictions</th>}
             {hasTasks && <th scope="col">Solved unaided</th>}
             {hasMysteries && <th scope="col">Causes found</th>}
@@ -93,6 +95,11 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
                   <bdi>{result.name}</bdi>{' '}
                   <small className="muted">{[...restarts, ...remarks].join('; ')}</small>
                 </th>
+                {hasIds && (
+                  <td>
+                    <bdi>{result.studentId}</bdi>
+                  </td>
+                )}
                 {hasPredictions && <td>{`${correct} of ${predictions}`}</td>}
                 {hasTasks && <td>{isPending ? 'To be verified' : `${solved} of ${tasks}`}</td>}
                 {hasMysteries && <td>{`${found} of ${mysteries}`}</td>}

@@ -11,6 +11,16 @@ export interface CaseWork {
   isFound?: boolean;
 }
 
+/** Where a learner is in a step's mystery, apart from their answers. */
+export interface Casebook {
+  /** The seed of the case on screen, if that is not their graded one. */
+  practiceSeed?: number;
+  /** By the seed of a case, the numbers of agents that they have tried. */
+  sizes?: Readonly<Record<number, readonly number[] | undefined>>;
+}
+
+export const drawSeed = (): number => crypto.getRandomValues(new Uint32Array(1))[0];
+
 /** The causes are given by their ids, and are absent without an answer. */
 export interface CaseMark {
   cause?: string;

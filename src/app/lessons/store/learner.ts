@@ -1,12 +1,15 @@
 /** What a learner can do with their record of a lesson. The screen and the result file both read that one record. */
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import { stepIdOf } from '../../../teaching/lessons/lesson.ts';
+import { eraseItem } from '../../common/store/work/items.ts';
 import { draftStore, EXERCISE_PREFIX } from '../../playground/code/store/drafts.ts';
+import type { Casebook } from './cases.ts';
 import { identifyLesson } from './identity.ts';
 import { encodeResultFile } from './resultFile.ts';
 import {
   currentLearner,
   currentProgress,
+  listItemsOf,
   type OpenedLesson,
   switchLearner,
   updateProgress,
@@ -27,6 +30,26 @@ export function recordWork(opened: OpenedLesson, index: number, event: WorkEvent
 export const recordGuess = (opened: OpenedLesson, index: number, choice: number): void =>
   updateProgress(opened, ({ answers }) => ({
     answers: { ...answers, [stepIdOf(opened.lesson.steps[index], index)]: choice },
+  }));
+
+function changeCasebook(opened: OpenedLesson, index: number, change: (casebook: Casebook) => Casebook): void {
+  const id = stepIdOf(opened.lesson.steps[index], index);
+  updateProgress(opened, ({ casebooks = {} }) => ({
+    casebooks: { ...casebooks, [id]: change(casebooks[id] ?? {}) },
+  }));
+}
+
+/** Turns a step's mystery to a case for practice, or without a seed back to the graded one. */
+export function practise(opened: OpenedLesson, index: number, seed?: number): void {
+  const { mystery } = opened.lesson.steps[index];
+  changeCasebook(opened, index, (casebook) => ({ ...casebook, practiceSeed: seed }));
+  if (mystery && seed !== undefined) recordWork(opened, index, { kind: 'practised', mystery, seed });
+}
+
+export const recordSize = (opened: OpenedLesson, index: number, seed: number, agents: number): void =>
+  changeCasebook(opened, index, ({ sizes = {}, ...rest }) => ({
+    ...rest,
+    sizes: { ...sizes, [seed]: [...new Set(sizes[seed]).add(agents)] },
   }));
 
 export const exerciseDraftId = (learner: string, { id }: StepWork): string =>
@@ -66,8 +89,26 @@ export function goBackTo(opened: OpenedLesson, learner: string): void {
   switchLearner(opened.progressKey, learner);
 }
 
-/** Names the current learner, and returns the text of their result file. */
-export function handIn(opened: OpenedLesson, name: string): string {
-  updateProgress(opened, () => ({ name, work: collectWork(opened) }));
-  return encodeResultFile(name, identifyLesson(opened.lesson), collectWork(opened));
+/** Signs the current learner's work, and returns the text of their result file. */
+export function handIn(opened: OpenedLesson, name: string, studentId?: string): string {
+  updateProgress(opened, ({ name: before = name, formerNames = [] }) => {
+    const others = [...new Set([...formerNames, before])].filter((one) => one !== name);
+    return {
+      name,
+      studentId,
+      formerNames: others.length > 0 ? others : undefined,
+      work: collectWork(opened),
+    };
+  });
+  return encodeResultFile(
+    name,
+    identifyLesson(opened.lesson),
+    collectWork(opened),
+    currentProgress(opened.progressKey),
+  );
+}
+
+/** Erases a learner's answers, programs and name for good. The next learner still counts as a later start. */
+export async function eraseLearner(learner: string): Promise<void> {
+  await Promise.all(listItemsOf(learner).map(eraseItem));
 }

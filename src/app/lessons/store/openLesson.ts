@@ -11,10 +11,9 @@ import type { LoadedLesson } from '../../../teaching/lessons/load.ts';
 import { CODE_NOTICE } from '../../../programs/limits.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { showNotice } from '../../common/store/notices.ts';
-import { loadBodies } from '../../common/store/work/items.ts';
 import { identifyLesson, lessonIdOf } from './identity.ts';
 import { inheritProgress } from './former/inheritProgress.ts';
-import type { OpenedLesson } from './storedProgress.ts';
+import { loadLearner, type OpenedLesson } from './storedProgress.ts';
 
 function reportNotices({ lesson, notices }: LoadedLesson): Lesson {
   const hasCode = lesson.steps.some(({ playground }) => containsProgram(playground));
@@ -31,24 +30,21 @@ function progressKeyOf(lesson: Lesson): string {
   return builtInLessons.find(isSame)?.id ?? id;
 }
 
-/** The ids of a lesson's progress and programs contain its key. While one cannot be read, its learner would pass for new. */
-const loadAnswers = (progressKey: string): Promise<void> =>
-  loadBodies(({ id, deletedAt }) => !deletedAt && id.includes(progressKey));
-
 /** Opens a built-in lesson by its id, or a packed one. */
 export async function openLesson(id: string): Promise<OpenedLesson> {
   if (id.startsWith(PACKED_PREFIX)) {
     const loaded = await callEditor((editor) => editor.loadPackedLesson(id));
     const opened = { id, progressKey: progressKeyOf(loaded.lesson), lesson: reportNotices(loaded) };
-    await loadAnswers(opened.progressKey);
+    await loadLearner(opened.progressKey);
     inheritProgress(opened, loaded.named?.versions);
     return opened;
   }
   const progressKey = originalId(id);
-  await loadAnswers(progressKey);
   const lesson = builtInLessons.find((entry) => entry.id === progressKey)?.lesson;
-  if (lesson) return { id, progressKey, lesson: isStudentId(id) ? toStudentCopy(lesson) : lesson };
-  throw invalidField('lesson', id, `one of ${builtInLessons.map((entry) => entry.id).join(', ')}`);
+  if (!lesson)
+    throw invalidField('lesson', id, `one of ${builtInLessons.map((entry) => entry.id).join(', ')}`);
+  await loadLearner(progressKey);
+  return { id, progressKey, lesson: isStudentId(id) ? toStudentCopy(lesson) : lesson };
 }
 
 /** Validates a lesson's file, and returns the id that opens it. Examples that it names stay names. */

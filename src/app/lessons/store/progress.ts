@@ -3,7 +3,7 @@ import type { RunSpec } from '../../../content/schema/document.ts';
 import type { Choice } from '../../../engine/contract/scenario.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import type { CheckedAttempt } from './attempts.ts';
-import type { CaseWork } from './cases.ts';
+import type { Casebook, CaseWork } from './cases.ts';
 import type { Changes } from './changes.ts';
 import type { LessonIdentity } from './identity.ts';
 
@@ -49,7 +49,7 @@ export interface StepWork extends Answer {
 export interface Work {
   /** One per step, and then those of steps that only other versions of the lesson have. */
   steps: readonly StepWork[];
-  /** How often Start over was pressed, which releases up to 0.15 offered. */
+  /** How often the learner started over within this record. Nothing raises it any more, but gradebooks show it. */
   restarts: number;
   /** The revision of the models when the first task was solved, which may be before an upgrade. */
   models?: number;
@@ -57,26 +57,38 @@ export interface Work {
   start?: { browser: string; number: number; of?: number };
 }
 
-export interface Progress {
+/** Under whose name work is handed in. */
+export interface Signature {
+  name: string;
+  /** An email address or a student id, by which a learning platform knows the student. */
+  studentId?: string;
+  /** The names under which the same work was handed in before the student corrected it. */
+  formerNames?: readonly string[];
+}
+
+/** Its signature is the one with which it was last handed in. */
+export interface Progress extends Partial<Signature> {
   /** Index of the latest step. The number of steps stands for the summary. Read it with `findPlace`. */
   step: number;
-  /** That step's id. Absent on the summary, and up to release 0.15. */
+  /** That step's id. Absent on the summary, and in progress that knows only the index. */
   stepId?: string;
-  /** The chosen option of each guess in a tour. Earlier releases also stored predictions here. */
+  /** The chosen option of each guess in a tour. Progress without `work` has its predictions here too. */
   answers: ByStepId<number>;
-  /** Earlier releases stored these beside `work`, or in its place. Release 0.15 takes progress without `solved` for damaged. */
-  solved: ByStepId<boolean>;
+  /** Progress without `work` has these three in its place. `former/upgrade.ts` reads them. */
+  solved?: ByStepId<boolean>;
   solutions?: ByStepId<RunSpec>;
   attempts?: ByStepId<readonly CheckedAttempt[]>;
   /** What the steps show, and what is handed in. Read it with `workOf`. */
   work?: unknown;
-  /** The name under which it was last handed in. */
-  name?: string;
-  /** The lesson as it was last opened. Releases up to 0.14 did not store it. */
+  /** By the step's id. It is not handed in. */
+  casebooks?: ByStepId<Casebook>;
+  /** For a learner who came in the link of an embedded lesson, the hash of that link's answers. */
+  carriedIn?: string;
+  /** The lesson as it was last opened. Progress without it has the lesson's key as its id. */
   opened?: { id: string; progressKey: string; identity: LessonIdentity };
 }
 
-export const noProgress: Progress = { step: 0, answers: {}, solved: {} };
+export const noProgress: Progress = { step: 0, answers: {} };
 
 /** The index of the step at which the reader left off, wherever an edit has moved it. If it is gone, the first step's. */
 export function findPlace({ steps }: Lesson, { step, stepId }: Progress): number {

@@ -20,23 +20,36 @@ import { isObject } from '../../../engine/contract/values.ts';
 import { type CheckedAttempt, MAX_ATTEMPTS } from './attempts.ts';
 import type { Changes } from './changes.ts';
 import type { LessonIdentity } from './identity.ts';
-import { SKIPPED, type StepWork, type Work } from './progress.ts';
+import { type Signature, SKIPPED, type StepWork, type Work } from './progress.ts';
 
 const RESULT_VERSION = 1;
 
-export interface StudentResult extends Work {
+export interface StudentResult extends Signature, Work {
   format: string;
   version: number;
   /** The revision of the simulation's models with which the student worked. */
   models: number;
-  name: string;
   lesson: LessonIdentity;
 }
 
-export function encodeResultFile(name: string, lesson: LessonIdentity, work: Work): string {
+export function encodeResultFile(
+  name: string,
+  lesson: LessonIdentity,
+  work: Work,
+  { studentId, formerNames }: Omit<Signature, 'name'> = {},
+): string {
   const { restarts, start, steps, models = MODEL_REVISION } = work;
   const header = { format: RESULT_FORMAT, version: RESULT_VERSION, models };
-  const result: StudentResult = { ...header, name: name.trim(), lesson, start, restarts, steps };
+  const result: StudentResult = {
+    ...header,
+    name: name.trim(),
+    studentId,
+    formerNames,
+    lesson,
+    start,
+    restarts,
+    steps,
+  };
   return `${JSON.stringify(result, null, 2)}\n`;
 }
 
@@ -45,6 +58,11 @@ const text: FieldRule = { accepts: (value) => typeof value === 'string', expecte
 const measured: FieldRule = {
   accepts: (value) => value === null || Number.isFinite(value),
   expected: 'a number or null',
+};
+
+export const signatureFields = {
+  studentId: optional(title),
+  formerNames: optional(listOf(title, 'a list of names')),
 };
 
 const answerFields = {
@@ -106,6 +124,7 @@ export function readResult(json: unknown): StudentResult {
     version: wholeNumber,
     models: wholeNumber,
     name: title,
+    ...signatureFields,
     lesson: object,
     start: optional(objectOf({ browser: shortText, number: wholeNumber, of: optional(wholeNumber) })),
     restarts: wholeNumber,

@@ -4,9 +4,15 @@ import { isObject } from '../../../engine/contract/values.ts';
 import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { storedRecords } from '../../common/store/storedRecords.ts';
-import { openCollection } from '../../common/store/work/collection.ts';
-import { newWorkId } from '../../common/store/work/items.ts';
-import { isHashedKey } from './former/upgrade.ts';
+import { openCollection, type WorkRow } from '../../common/store/work/collection.ts';
+import {
+  EXERCISE_PREFIX,
+  itemStore,
+  loadBodies,
+  newWorkId,
+  type WorkItem,
+} from '../../common/store/work/items.ts';
+import { formerLearnerId, isHashedKey } from './former/upgrade.ts';
 import { identifyLesson } from './identity.ts';
 import { findPlace, noProgress, type Progress } from './progress.ts';
 import { encodeResultFile } from './resultFile.ts';
@@ -21,8 +27,7 @@ export interface OpenedLesson {
 }
 
 export const progressWork = openCollection<Progress>('progress', {
-  isValid: ({ step, answers, solved }) =>
-    Number.isInteger(step) && Number(step) >= 0 && isObject(answers) && isObject(solved),
+  isValid: ({ step, answers }) => Number.isInteger(step) && Number(step) >= 0 && isObject(answers),
   summarize: (progress, id) => ({
     title: [progress.opened?.identity.title ?? `Lesson ${id}`, progress.name].filter(Boolean).join(', '),
     tag: countWork(progress) > 0 ? undefined : 'minor',
@@ -34,7 +39,7 @@ export const progressWork = openCollection<Progress>('progress', {
   toFile(progress) {
     const { opened, work, name = 'Unnamed' } = progress;
     return opened && isWork(work)
-      ? { extension: '.result.json', text: encodeResultFile(name, opened.identity, work) }
+      ? { extension: '.result.json', text: encodeResultFile(name, opened.identity, work, progress) }
       : undefined;
   },
 });
@@ -46,6 +51,8 @@ interface Starts {
   count: number;
   /** The id of the current learner's progress. Absent until a new learner has begun. */
   current?: string;
+  /** The random id of the learner who begins next. Two tabs agree on it, and code that is typed before then is theirs. */
+  next?: string;
 }
 
 /** By `progressKey`. */
@@ -58,21 +65,39 @@ export const startsStore = starts.store;
 
 /** A crash, or answers that came in a file, can leave the record behind the learners. Then the last of them counts. */
 function startsOf(key: string): Starts {
-  const stored = startsStore.getState().get(key);
+  const stored = startsStore.getState().get(key) ?? { browser: newWorkId(), count: 0 };
   const learners = [...progressWork.store.getState()].flatMap(([id, { opened, work }]) =>
     opened?.progressKey === key && isWork(work) && work.start ? { id, ...work.start } : [],
   );
   const last = greatest(learners, ({ number }) => number);
-  if (!last || last.number <= (stored?.count ?? 0)) return stored ?? { browser: newWorkId(), count: 0 };
-  const { browser = last.browser, current } = stored ?? {};
-  return { browser, count: last.number, current: browser === last.browser ? last.id : current };
+  if (!last || last.number <= stored.count) return stored;
+  const browser = stored.count > 0 ? stored.browser : last.browser;
+  const current = browser === last.browser ? last.id : stored.current;
+  const next = learners.some(({ id }) => id === stored.next) ? undefined : stored.next;
+  return { browser, count: last.number, current, next };
 }
 
-/** The id of the current learner's progress, which may not exist yet. Two tabs arrive at the same id. */
+/** The id of the current learner's progress, which may not exist yet. */
 export function currentLearner(key: string): string {
-  const { current, count } = startsOf(key);
+  // Progress that has no start yet is stored under the lesson's key.
+  const { count, current = count === 0 ? key : undefined, next } = startsOf(key);
   if (current !== undefined && progressWork.store.getState().has(current)) return current;
-  return count === 0 ? key : `${key}.${count + 1}`;
+  return next ?? formerLearnerId(key, count);
+}
+
+/** A learner's progress and the programs of their exercises, also if they are deleted. */
+export const listItemsOf = (learner: string): WorkItem[] =>
+  [...itemStore.getState().values()].filter(({ kind, id }) =>
+    kind === 'progress' ? id === learner : id.startsWith(`${EXERCISE_PREFIX}${learner}-`),
+  );
+
+/** Reads the current learner's work, and gives the next one an id. It rejects, so that they cannot pass for new. */
+export async function loadLearner(key: string): Promise<void> {
+  const own = [startsOf(key).current ?? [], currentLearner(key)].flat().flatMap(listItemsOf);
+  await loadBodies((item) => !item.deletedAt && own.includes(item));
+  const record = startsOf(key);
+  const hasFormerWork = listItemsOf(formerLearnerId(key, record.count)).some(({ deletedAt }) => !deletedAt);
+  if (record.next === undefined && !hasFormerWork) starts.write(key, { ...record, next: newWorkId() });
 }
 
 export const currentProgress = (key: string): Progress =>
@@ -84,9 +109,20 @@ export const listLearners = (key: string, stored = progressWork.store.getState()
     ([id, progress]) => (progress.opened?.progressKey ?? id) === key && countWork(progress) > 0,
   );
 
+/** The rows of the learners who have answered or handed in, and are no longer their lesson's current one. */
+export const listEarlierLearners = (items = itemStore.getState()): WorkRow[] =>
+  progressWork.list(items).filter(({ item, tag, isDamaged }) => {
+    const { opened, name } = (isDamaged ? {} : (item.body ?? {})) as Partial<Progress>;
+    return (
+      opened && (tag !== 'minor' || name !== undefined) && currentLearner(opened.progressKey) !== item.id
+    );
+  });
+
 /** Without the id of a learner's progress, it begins a new learner. */
-export const switchLearner = (key: string, current?: string): void =>
-  void starts.write(key, { ...startsOf(key), current });
+export function switchLearner(key: string, current?: string): void {
+  const record = startsOf(key);
+  starts.write(key, { ...record, current, next: record.next ?? newWorkId() });
+}
 
 /** Also fits the progress to this version of the lesson, and notes the id of the step that it has reached. */
 export function updateProgress(
@@ -102,7 +138,7 @@ export function updateProgress(
   // A learner who came from a frame keeps the start that they had there.
   else if (!work.start) {
     work.start = { browser, number: count + 1 };
-    starts.write(progressKey, { browser, count: count + 1, current: learner });
+    starts.write(progressKey, { browser, count: count + 1, current: learner, next: newWorkId() });
   }
   const step = findPlace(lesson, progress);
   const shown = lesson.steps.at(step);

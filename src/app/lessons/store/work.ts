@@ -24,6 +24,7 @@ export type WorkEvent =
   | { kind: 'checked'; settings: string; result: ChallengeResult; changes: Changes }
   | { kind: 'passed'; program?: Choice }
   | { kind: 'investigated'; mystery: string; work: CaseWork }
+  | { kind: 'practised'; mystery: string; seed: number }
   | { kind: 'sawHint' }
   | { kind: 'sawSolution' };
 
@@ -117,6 +118,11 @@ function afterEvent(step: StepWork, shown: Step, event: WorkEvent): StepWork {
         ...step,
         cases: { ...step.cases, [event.mystery]: { ...event.work, ...step.cases?.[event.mystery] } },
       };
+    case 'practised': {
+      // In practice every cause can be tried, so a case that is still to be answered makes way for a new one.
+      const { seed, first } = step.cases?.[event.mystery] ?? {};
+      return seed !== event.seed || first ? step : { ...step, cases: { ...step.cases, [event.mystery]: {} } };
+    }
     case 'sawHint':
       return step.isSolved ? step : { ...step, sawHint: true };
     case 'sawSolution':

@@ -17,14 +17,8 @@ import { itemStore, keyOf, unsavedStore } from '../../common/store/work/items.ts
 import { errorText } from '../../../engine/contract/values.ts';
 import { chooseFile } from '../../common/chooseFile.ts';
 import { openInPlayground, openOwnFiles, readOwnFormat } from '../../common/store/handover.ts';
-import {
-  adoptStrays,
-  canDuplicate,
-  downloadAll,
-  duplicateItem,
-  renameItem,
-  selectItem,
-} from './store/actions.ts';
+import { DownloadAll } from './DownloadAll.tsx';
+import { adoptStrays, canDuplicate, duplicateItem, renameItem, selectItem } from './store/actions.ts';
 import { describeRow, listWork, matchesQuery } from './store/rows.ts';
 import './work.css';
 
@@ -199,11 +193,7 @@ function Transfer({ hasItems }: { hasItems: boolean }): ReactNode {
   }
   return (
     <div className="work-transfer">
-      {hasItems && (
-        <button type="button" className="button" onClick={() => attempt(downloadAll)}>
-          Download all
-        </button>
-      )}
+      {hasItems && <DownloadAll attempt={attempt} />}
       <button
         type="button"
         className="button"

@@ -45,7 +45,7 @@ export const findTheCause: BuiltInLesson = {
       },
       {
         title: 'Why does the cluster answer late?',
-        text: 'Clients wait 250\u00a0ms for a majority to store a command. Raft’s followers should reply to each AppendEntries at once.',
+        text: 'Clients wait 250\u00a0ms for a majority to store a command. Followers should reply to each AppendEntries at once. A healthy cluster loses a few messages too.',
         mystery: 'raft',
         notes: 'Pause, and follow one entry from the leader to a follower and back.',
       },

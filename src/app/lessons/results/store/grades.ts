@@ -137,6 +137,7 @@ export function toGradebook(
   ];
   const columns: Column[] = [
     ['Name', ({ result }) => result.name],
+    ['Email or student id', ({ result }) => result.studentId],
     [`Correct predictions (of ${steps.filter(({ prediction }) => prediction).length})`, score('correct')],
     [`Solved unaided (of ${steps.filter(hasTask).length})`, score('solved')],
     ...(mysteryCount > 0 ? mysteryColumns : []),

@@ -68,9 +68,12 @@ function chooseLesson(
 }
 
 function listRemarks(result: StudentResult, all: readonly StudentResult[]): string[] {
-  const { name, start } = result;
+  const { name, studentId, formerNames = [], start } = result;
   const others = all.filter((other) => other !== result);
   const hasNamesake = others.some((other) => other.name.toLowerCase() === name.toLowerCase());
+  const hasSameId =
+    studentId !== undefined &&
+    others.some((other) => other.studentId?.toLowerCase() === studentId.toLowerCase());
   const neighbours = start ? others.filter((other) => other.start?.browser === start.browser) : [];
   const twin = neighbours.find((other) => other.start?.number === start?.number);
   const handedIn = new Set([result, ...neighbours].map((one) => one.start?.number ?? 0));
@@ -78,6 +81,8 @@ function listRemarks(result: StudentResult, all: readonly StudentResult[]): stri
   const begun = Math.max(start?.number ?? 0, start?.of ?? 0);
   return [
     hasNamesake && 'another file has this name',
+    hasSameId && 'another file has this email or student id',
+    formerNames.length > 0 && `name corrected from ${formerNames.join(' and ')}`,
     twin && twin.name !== name && `the same start as ${twin.name}`,
     start && start.number > 1 && `${ordinal(start.number)} start on this computer`,
     start &&
