@@ -1,4 +1,5 @@
 /** The facts of a `flow` scene, in which still shapes show a result and a note names its cause. Times are simulated seconds. */
+import type { Hue } from './frame.ts';
 import type { FullName } from './fullName.ts';
 
 export interface FlowNote {
@@ -141,4 +142,35 @@ export interface NotebooksFlow {
   notebooks: readonly (readonly number[])[];
 }
 
-export type FlowPicture = StarFlow | MachinesFlow | FunnelFlow | BridgeFlow | PoolsFlow | NotebooksFlow;
+/** One use of a team's time, with its share of all agents' time since the start, from 0 to 1. */
+export interface TimeUse {
+  label: string;
+  colour: Hue;
+  share: number;
+}
+
+/** Agents with notebooks that take tasks from queues. The run's messages are their reports. */
+export interface TeamFlow {
+  layout: 'team';
+  note: FlowNote;
+  /** The number of waiting tasks: in one queue, or in a queue for each kind if the agents have `kinds`. */
+  queues: readonly number[];
+  /** The agent through which every task passes, if there is one. */
+  lead?: number;
+  members: readonly {
+    /** As in `NotebooksFlow`. */
+    notebook: readonly number[];
+    /** The kinds that a specialist serves. */
+    kinds?: readonly number[];
+    isStrong: boolean;
+    /** What it does now, as an index into `uses`. */
+    use: number;
+    /** When it took its present task, and from which of the queues. */
+    task?: { at: number; queue: number };
+  }[];
+  /** The first is the useful work, and the others are losses. */
+  uses: readonly TimeUse[];
+}
+
+export type FlowPicture =
+  StarFlow | MachinesFlow | FunnelFlow | BridgeFlow | PoolsFlow | NotebooksFlow | TeamFlow;

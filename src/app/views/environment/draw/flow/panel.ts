@@ -8,6 +8,7 @@ import { notebooksLayout } from './notebooks.ts';
 import { poolsLayout } from './pools.ts';
 import type { FlowLayout } from './shared.ts';
 import { starLayout } from './star.ts';
+import { teamLayout } from './team.ts';
 
 const MAX_HEIGHT = 520;
 
@@ -15,6 +16,7 @@ function createPanel<S extends FlowScene>(context: PanelContext, scene: S, layou
   const cause = [scene.note.text, scene.note.detail].filter(Boolean).join(': ');
   return {
     title: scene.label,
+    isUntitled: layout.isUntitled,
     minHeight: layout.minHeight,
     maxHeight: MAX_HEIGHT,
     fill: ({ width, height }) => ({ width, height: Math.min(height, width / layout.aspect, MAX_HEIGHT) }),
@@ -38,6 +40,8 @@ export function flowPanel(context: PanelContext, scene: FlowScene): Panel {
       return createPanel(context, scene, poolsLayout);
     case 'notebooks':
       return createPanel(context, scene, notebooksLayout);
+    case 'team':
+      return createPanel(context, scene, teamLayout);
     case 'machines':
       return createPanel(context, scene, machinesLayout);
   }

@@ -16,6 +16,8 @@ export interface FlowLayout<S> {
   /** The least ratio of its width to its height. */
   aspect: number;
   minHeight: number;
+  /** Its note takes the place of its heading. */
+  isUntitled?: boolean;
   draw(marks: Marks, rect: Rect, scene: S, context: PanelContext): DrawnPanel;
   table(scene: S, context: PanelContext): DataTable;
 }

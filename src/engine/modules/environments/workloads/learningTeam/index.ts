@@ -73,7 +73,7 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
   ],
   metrics,
   rules: RULES,
-  scenes: (state, host) => [teamScene(state, host)],
+  scenes: (state, host, values) => [teamScene(state, host, values)],
   scaling,
   ...insideHooks,
   agentName: (_state, host, values, agent) =>

@@ -22,7 +22,6 @@ export const metrics: readonly TeamMetric[] = [
   {
     id: 'output',
     label: 'Tasks solved a second',
-    short: 'Solved',
     unit: '',
     help: 'Tasks that the whole team has solved, divided by the time.',
     better: 'more',
@@ -43,7 +42,6 @@ export const metrics: readonly TeamMetric[] = [
   {
     id: 'cost',
     label: 'Cost a second',
-    short: 'Cost',
     unit: '¢',
     kind: 'cost',
     help: 'The prices of all agents’ models, added up. An idle or crashed agent costs as much as a busy one.',
