@@ -23,6 +23,7 @@ const CARDS = {
   bridge: 'more-failures',
   pools: 'recommenders',
   notebooks: 'shared-notebook',
+  team: 'design-a-team',
 };
 const CRASH_TIME = 0.5;
 
@@ -57,7 +58,7 @@ function look<L extends keyof typeof CARDS>(
 const countIn = (items: readonly { state: string }[], wanted: string): number =>
   items.filter(({ state }) => state === wanted).length;
 
-describe.each(['star', 'machines', 'funnel', 'bridge', 'pools', 'notebooks'] as const)(
+describe.each(['star', 'machines', 'funnel', 'bridge', 'pools', 'notebooks', 'team'] as const)(
   'the layout %s',
   (layout) => {
     const sizes = findExample(CARDS[layout]).document.display?.sliderStops?.agents ?? [];
