@@ -176,8 +176,8 @@ export function keepRangeOrdered(
   return passes ? { ...set, [other.path]: value } : set;
 }
 
-/** The scenario with a value at a path such as "agents", "protocol.fanout" or "faults.0.many". */
-export function withValue(scenario: Scenario, path: string, value: Value): Scenario {
+/** The scenario with a value at a path such as "agents", "protocol.fanout" or "faults.0.many", or a module at its family. */
+export function withValue(scenario: Scenario, path: string, value: Value | Choice): Scenario {
   const [field, ...rest] = path.split('.');
   if (rest.length === 0) return { ...scenario, [field]: value };
   if (!isListFamily(field))

@@ -8,11 +8,7 @@ import { type Catalog, findParameter, modulesOf, parametersOf, withValue } from 
 type Setting = [path: string, value: RowOption['set'][string]];
 
 export const withSettings = (scenario: Scenario, set: RowOption['set']): Scenario =>
-  Object.entries(set).reduce<Scenario>(
-    (changed, [path, value]) =>
-      typeof value === 'object' ? { ...changed, [path]: value } : withValue(changed, path, value),
-    scenario,
-  );
+  Object.entries(set).reduce<Scenario>((changed, [path, value]) => withValue(changed, path, value), scenario);
 
 /** A module counts only with all of its values, including those that the option leaves at their defaults. */
 function hasSetting(catalog: Catalog, scenario: Scenario, [path, value]: Setting): boolean {

@@ -20,7 +20,13 @@ function rowOfParameter(key: 'roles' | 'rule' | 'models'): Row {
   };
 }
 
-const everyone = { topology: { id: 'complete' }, protocol: { id: 'broadcast' } };
+/** The modules of each way to communicate. */
+export const teamTalk = {
+  nobody: { topology: { id: 'gnp', by: 'probability', probability: 0 }, protocol: { id: 'broadcast' } },
+  everyone: { topology: { id: 'complete' }, protocol: { id: 'broadcast' } },
+  hub: { topology: { id: 'star' }, protocol: { id: 'broadcast', hubSeconds: 0.5 } },
+  gossip: { topology: { id: 'complete' }, protocol: { id: 'gossip' } },
+};
 
 const communication: Row = {
   id: 'communication',
@@ -29,18 +35,22 @@ const communication: Row = {
     {
       label: 'Nobody',
       help: 'Agents keep what they learn to themselves.',
-      set: { topology: { id: 'gnp', by: 'probability', probability: 0 }, protocol: { id: 'broadcast' } },
+      set: teamTalk.nobody,
     },
-    { label: 'Everyone', help: 'Each report goes to every agent, as a message of its own.', set: everyone },
+    {
+      label: 'Everyone',
+      help: 'Each report goes to every agent, as a message of its own.',
+      set: teamTalk.everyone,
+    },
     {
       label: 'Hub',
       help: 'Reports go to one agent, which passes them on in a bundle twice a second.',
-      set: { topology: { id: 'star' }, protocol: { id: 'broadcast', hubSeconds: 0.5 } },
+      set: teamTalk.hub,
     },
     {
       label: 'Gossip',
       help: 'Once a second, each agent swaps a bundle of reports with a random other one.',
-      set: { topology: { id: 'complete' }, protocol: { id: 'gossip' } },
+      set: teamTalk.gossip,
     },
   ],
 };
@@ -96,7 +106,7 @@ const obstacles: readonly Obstacle[] = [
 export const designATeamExamples = defineExamples([
   {
     id: 'design-a-team',
-    listing: { chapter: 'architecture', more: 1, lesson: 'services' },
+    listing: { chapter: 'architecture', more: 1, lesson: 'design-a-team' },
     title: 'Design a team',
     question: 'Design a team',
     description: 'Agents learn to solve 24 kinds of task by trial and error.',
@@ -130,7 +140,7 @@ export const designATeamExamples = defineExamples([
     slidersReplayFrom: 0,
     scenario: {
       agents: 32,
-      ...everyone,
+      ...teamTalk.everyone,
       network: { id: 'constant', meanSeconds: 0.2 },
       environment: { id: 'learning-team', roles: 'generalists', rule: 'score', models: 'cheap' },
       faults: [

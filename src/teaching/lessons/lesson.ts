@@ -2,6 +2,7 @@ import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { MysteryId } from '../../content/mysteries/index.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import type { Value } from '../../engine/contract/params.ts';
+import type { Choice } from '../../engine/contract/scenario.ts';
 import type { TryAction } from '../../content/examples/example.ts';
 
 export const LESSON_FORMAT = 'murmuration-lesson';
@@ -76,7 +77,8 @@ export interface Goal {
 }
 
 export interface Solution {
-  set?: Readonly<Record<string, Value>>;
+  /** Values by the path of their parameter, and whole modules by their family. */
+  set?: Readonly<Record<string, Value | Choice>>;
   commands?: readonly Command[];
 }
 

@@ -15,6 +15,7 @@ import { withContext } from '../../input/report.ts';
 import { normalizeScenario } from '../../input/scenario.ts';
 import { metricsOf } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
+import type { ByPath } from '../../analysis/studies/study.ts';
 import { questionEntries } from '../../content/questions/index.ts';
 import {
   actionLabels,
@@ -81,7 +82,7 @@ function checkValues(
 ): void {
   if (!values) return;
   requireKnown(path, Object.keys(values), [...parameterPaths(complete), ...modules]);
-  withContext(path, () => completeScenario(patched(complete, values)));
+  withContext(path, () => completeScenario(patched(complete, values as ByPath)));
 }
 
 /** What loading a step needs from its lesson. */

@@ -3,6 +3,7 @@ import { groups, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { sampleBursts } from '../../../src/app/views/environment/draw/flow/bursts.ts';
 import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
+import type { FlowOf } from '../../../src/app/views/environment/draw/flow/shared.ts';
 import { describeUse, findLargestLoss } from '../../../src/app/views/environment/draw/flow/timeBar.ts';
 import { type Design, scenarioOf } from '../../engine/modules/environments/workloads/teamDesigns.ts';
 import { drive } from '../session/helpers.ts';
@@ -16,7 +17,7 @@ const PHONE = { width: 358, height: 150 };
 function look(design: Design) {
   const { data, seek } = drive(scenarioOf(design));
   seek(TIME);
-  const [scene] = data.scenesAt(TIME);
+  const scene = data.scenesAt(TIME)[0] as FlowOf<'team'>;
   const panel = flowPanel(
     { data, palette, time: TIME, until: TIME, range: { from: 0, to: TIME }, agent: -1 },
     scene,
@@ -40,13 +41,13 @@ describe('on a phone', () => {
   ])('%j names its roles and its largest loss', (design, names) => {
     const { scene, texts } = look(design);
     expect(texts.filter((text) => /^(Queue|Hub|Lead( and hub)?)$/.test(text))).toEqual(names);
-    expect(texts).toContain(describeUse(findLargestLoss(scene.uses)));
+    expect(texts).toContain(describeUse(findLargestLoss(scene.uses)!));
     expect(sum(scene.uses, ({ share }) => share)).toBeCloseTo(1, 9);
   });
 });
 
 it('never calls the useful work a loss', () => {
-  const uses = [0.7, 0.1, 0.2].map((share) => ({ label: '', colour: 'blue', share }));
+  const uses = [0.7, 0.1, 0.2].map((share) => ({ label: '', colour: 'blue' as const, share }));
   expect(findLargestLoss(uses)).toBe(uses[2]);
   expect(findLargestLoss([uses[0], { ...uses[1], share: 0 }])).toBeUndefined();
 });

@@ -53,6 +53,9 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
   'Three slow agents': (read) => read('world.seconds') >= 30 && read(have) === 0,
   'Two liars': (read) => read('environment.deceived') > 12,
   'One bit in 500': (read) => read('learner.rounds') > 10 && read('environment.match') < 20,
+  'Where the time goes': (read) =>
+    read('environment.timeReading') >
+    Math.max(read('environment.timeSolving'), read('environment.timeGuesses')),
   'A server or peers': (read) => read(have) === 47 && read(have, 'Central server') < 5,
 };
 

@@ -3,6 +3,7 @@ import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { benchmarks } from '../../../src/content/questions/architecture/paper.ts';
 import { sampled } from '../../helpers/sample.ts';
 import { expectOnMostSeeds } from '../../helpers/seeds.ts';
+import { briefStatements } from './briefStatements.ts';
 import { challengeOf, check, crash, type Probe, probe, withSeed } from './helpers.ts';
 
 const success = 'environment.allRight';
@@ -409,6 +410,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     const set = { ...challengeOf('whole-system').challenge?.solution?.set, 'remedies.1.checkBytes': 4 };
     below(read(match, { set }), 75);
   },
+  ...briefStatements,
 };
 
 // tests/programs/check.slow.test.ts checks what the exercises state, and tour.slow.test.ts what the tour does.

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { findRow, pathsOfRow } from '../../../src/content/schema/rows.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import type { Goal, Step } from '../../../src/teaching/lessons/lesson.ts';
@@ -24,7 +25,11 @@ function extremeValues({ playground }: Step, path: string): Value[] {
 describe.each(challenges)('the challenge "$title"', (step) => {
   it('starts unsolved and can be solved with the controls shown', async () => {
     const solution = step.challenge?.solution ?? {};
-    expect(step.controls).toEqual(expect.arrayContaining(Object.keys(solution.set ?? {})));
+    const paths = step.controls?.flatMap((id) => {
+      const row = findRow(step.playground?.display, id);
+      return row ? pathsOfRow(row) : id;
+    });
+    expect(paths).toEqual(expect.arrayContaining(Object.keys(solution.set ?? {})));
     expect(step.actions).toBe(solution.commands !== undefined);
     expect(await check(step)).toMatchObject({ isSolved: false });
     expect(await check(step, solution)).toMatchObject({ isSolved: true });
@@ -32,13 +37,12 @@ describe.each(challenges)('the challenge "$title"', (step) => {
 });
 
 const extremes = challenges.flatMap((step) =>
-  (step.controls ?? []).flatMap((path) =>
-    extremeValues(step, path).map((value) => ({
-      step,
-      name: `${step.title}: ${path} = ${value}`,
-      set: { [path]: value },
-    })),
-  ),
+  (step.controls ?? []).flatMap((path) => {
+    const options =
+      findRow(step.playground?.display, path)?.options ??
+      extremeValues(step, path).map((value) => ({ label: value, set: { [path]: value } }));
+    return options.map(({ label, set }) => ({ step, name: `${step.title}: ${path} = ${label}`, set }));
+  }),
 );
 
 /** A crowd takes long to simulate, and exceeds a limit on the cost many times over from the start. */

@@ -1,6 +1,7 @@
 import type { BuiltInLesson } from '../lesson.ts';
 import { attempts } from './attempts.ts';
 import { consensus } from './consensus.ts';
+import { designATeam } from './designATeam.ts';
 import { findTheCause } from './findTheCause.ts';
 import { gossip } from './gossip.ts';
 import { industries } from './industries.ts';
@@ -20,6 +21,7 @@ export const builtInLessons: readonly BuiltInLesson[] = [
   whenAndWhy,
   tour,
   findTheCause,
+  designATeam,
   wholeSystem,
   attempts,
   teams,

@@ -6,10 +6,13 @@ import {
   NO_METHOD,
   noteOn,
 } from '../../../../../src/engine/modules/environments/workloads/learningTeam/notes.ts';
+import type { TeamState } from '../../../../../src/engine/modules/environments/workloads/learningTeam/state.ts';
+import type { World } from '../../../../../src/engine/kernel/world.ts';
 import { openWorld } from '../../../../../src/engine/open.ts';
 import { sampled } from '../../../../helpers/sample.ts';
-import { average, type Design, measure, ROLES, RULES, scenarioOf, TALKS } from './teamDesigns.ts';
+import { average, type Design, measure, MODELS, ROLES, RULES, scenarioOf, TALKS } from './teamDesigns.ts';
 
+const stateOf = (world: World) => world.layer('environment')!.state as TeamState;
 const tasksPerSecond = ({ output, failed }: Record<string, number>): number => output / (1 - failed / 100);
 const totalTime = (metrics: Record<string, number>): number =>
   sum(Object.entries(metrics), ([id, share]) => (id.startsWith('time') ? share : 0));
@@ -41,9 +44,7 @@ describe('the closed forms', () => {
   });
 
   it('add up the prices', () => {
-    const costs = ['cheap', 'mixed', 'strong'].map(
-      (models) => measure(scenarioOf({ agents: 10, models }), 1).cost,
-    );
+    const costs = MODELS.map((models) => measure(scenarioOf({ agents: 10, models }), 1).cost);
     expect(costs).toEqual([10, 8 + 2 * 4, 40]);
   });
 });
@@ -78,7 +79,7 @@ it.each(cross(ROLES, [false, true], [1, 2, 7, 30]))(
       ...scenarioOf({ agents, roles, standby, checks: true, talk: 'Gossip' }),
       faults,
     });
-    const { state } = world.layer('environment');
+    const state = stateOf(world);
     for (const time of range(0.25, 60, 0.25)) {
       world.advance(time);
       expect(state.queues.flat().length + state.jobs.filter(Boolean).length).toBe(3 * agents);
@@ -91,19 +92,22 @@ it.each(cross(ROLES, [false, true], [1, 2, 7, 30]))(
   },
 );
 
-it.each(['specialists', 'orchestrator'])('%s carry on without agent 0 only with standby', (roles) => {
-  const [without, withStandby] = [false, true].map((standby) => {
-    const world = openWorld(scenarioOf({ agents: 6, roles, standby }));
-    world.advance(1);
-    world.crash(0);
-    world.advance(100);
-    const before = world.layer('environment').state.finished;
-    world.advance(120);
-    return world.layer('environment').state.finished - before;
-  });
-  expect(without).toBe(0);
-  expect(withStandby).toBeGreaterThan(30);
-});
+it.each(['specialists', 'orchestrator'] as const)(
+  '%s carry on without agent 0 only with standby',
+  (roles) => {
+    const [without, withStandby] = [false, true].map((standby) => {
+      const world = openWorld(scenarioOf({ agents: 6, roles, standby }));
+      world.advance(1);
+      world.crash(0);
+      world.advance(100);
+      const before = stateOf(world).finished;
+      world.advance(120);
+      return stateOf(world).finished - before;
+    });
+    expect(without).toBe(0);
+    expect(withStandby).toBeGreaterThan(30);
+  },
+);
 
 const obstacles: Design[] = [{}, { crashes: true }, { liars: true }, { changes: true }, { surges: true }];
 const combinations = cross([1, 2, 16, 64], ROLES, TALKS, RULES, obstacles).map(
@@ -117,9 +121,9 @@ it.each(sampled(combinations, JSON.stringify, 30))('%j has a result', (design) =
 });
 
 describe('on seeds that were not used for tuning', () => {
-  const options = { roles: ROLES, talk: TALKS, rule: RULES };
+  const options: Record<string, readonly string[]> = { roles: ROLES, talk: TALKS, rule: RULES };
 
-  it.each<[keyof typeof options, string, Design]>([
+  it.each<[string, string, Design]>([
     ['roles', 'generalists', { agents: 64, talk: 'Hub', surges: true }],
     ['roles', 'specialists', { agents: 64, talk: 'Hub' }],
     ['roles', 'orchestrator', { agents: 16, talk: 'Hub' }],

@@ -15,7 +15,7 @@ export interface Design extends Partial<Values> {
 }
 
 const [{ document: opening }] = designATeamExamples;
-const { options } = teamRows.find(({ id }) => id === 'communication');
+const { options } = teamRows.find(({ id }) => id === 'communication')!;
 
 export const TALKS = options.map(({ label }) => label);
 export const ROLES = ['generalists', 'specialists', 'orchestrator'] as const;
@@ -31,7 +31,7 @@ export function scenarioOf(design: Design, base: Scenario = opening.scenario): S
     agents,
     ...options.find(({ label }) => label === talk)?.set,
     environment: { ...base.environment, ...values },
-    faults: base.faults.map((fault, i) => ({ ...fault, enabled: [crashes, liars][i] ?? fault.enabled })),
+    faults: base.faults?.map((fault, i) => ({ ...fault, enabled: [crashes, liars][i] ?? fault.enabled })),
   };
 }
 
@@ -46,5 +46,5 @@ export function measure(scenario: Scenario, seconds = 60): Record<string, number
 /** The means of those metrics over the fresh seeds. */
 export function average(design: Design, base?: Scenario): Record<string, number> {
   const runs = FRESH_SEEDS.map((seed) => measure({ ...scenarioOf(design, base), seed }));
-  return Object.fromEntries(Object.keys(runs[0]).map((id) => [id, mean(runs, (run) => run[id])]));
+  return Object.fromEntries(Object.keys(runs[0]).map((id) => [id, mean(runs, (run) => run[id])!]));
 }
