@@ -128,7 +128,7 @@ describe('on seeds that were not used for tuning', () => {
     ['roles', 'specialists', { agents: 64, talk: 'Hub' }],
     ['roles', 'orchestrator', { agents: 16, talk: 'Hub' }],
     ['talk', 'Nobody', { agents: 32, roles: 'specialists', rule: 'stick', liars: true }],
-    ['talk', 'Everyone', { agents: 16, rule: 'switch' }],
+    ['talk', 'Everyone', { agents: 64, roles: 'orchestrator', rule: 'switch', liars: true }],
     ['talk', 'Hub', { agents: 64, changes: true }],
     ['talk', 'Gossip', { agents: 16, roles: 'specialists', crashes: true }],
     ['rule', 'stick', { agents: 64, models: 'strong' }],
