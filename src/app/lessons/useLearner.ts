@@ -2,9 +2,17 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { presentingStore } from '../common/store/presentation.ts';
 import { routeStore, updateHistory } from '../common/store/route.ts';
+import { itemStore } from '../common/store/work/items.ts';
 import { goBackTo, hasAnswers, startAfresh } from './store/learner.ts';
-import { findPlace, type Progress } from './store/progress.ts';
-import { currentLearner, currentProgress, progressWork, startsStore } from './store/storedProgress.ts';
+import { findPlace, noProgress, type Progress } from './store/progress.ts';
+import {
+  currentLearner,
+  currentProgress,
+  listItemsOf,
+  progressWork,
+  startsStore,
+  updateProgress,
+} from './store/storedProgress.ts';
 import { LESSON_ENTRY, type PlayerProps, usePosition } from './usePosition.ts';
 
 /** The stored progress of a lesson's current learner. */
@@ -78,6 +86,12 @@ export function useLearner(props: PlayerProps): Learner {
     if (Boolean(history.state?.isInDoubt) !== isInDoubt)
       updateHistory('replaceState', { ...history.state, isInDoubt });
   });
+  // Only progress ties a learner's programs to the lesson, also after a crash or in another browser.
+  const isNewWithCode = useStore(itemStore, () => progress === noProgress && listItemsOf(id).length > 0);
+  const begin = useEffectEvent(() => updateProgress(props, () => ({})));
+  useEffect(() => {
+    if (isNewWithCode) begin();
+  }, [isNewWithCode]);
   return {
     id,
     progress,

@@ -37,11 +37,11 @@ it('gives each learner a random id, which is settled before they begin', async (
 });
 
 it('finds the code that a learner without progress typed under an id of release 0.16, and erases it', async () => {
-  saveDraft('exercise-programming-0', program);
-  const opened = await openLesson('programming');
+  saveDraft('exercise-whole-system-0', program);
+  const opened = await openLesson('whole-system');
   expect(learner.collectWork(opened).steps[0].program?.source).toBe('// Mine');
   learner.handIn(opened, 'Student 1');
-  await learner.eraseLearner(stored.currentLearner('programming'));
+  await learner.eraseLearner(stored.currentLearner('whole-system'));
   expect(draftStore.getState().size).toBe(0);
   expect(learner.hasAnswers(opened)).toBe(false);
   expect(JSON.parse(learner.handIn(opened, 'Student 2')).start.number).toBe(2);

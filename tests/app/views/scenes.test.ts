@@ -47,6 +47,18 @@ const votes = (agents: number): MatrixScene => ({
     { label: 'Majority', cells: [{ style: RIGHT }, { style: WRONG }], isSummary: true, note: '50%' },
   ],
 });
+it('voters have their own names in a run that stands alone, and one name beside another run', () => {
+  const scene = { ...votes(3), isLabelled: true };
+  scene.rows = scene.rows.map((row, agent) => (row.isSummary ? row : { ...row, agent }));
+  const data = runWith([scene]);
+  const context = { data, palette, time: 0, until: 0, range: { from: 0, to: 1 }, agent: -1 };
+  const alone = capture((surface) => drawPanels(surface, palette, environmentPanels(context), PANE));
+  const namesIn = ({ texts }: typeof alone) =>
+    texts.map(({ text }) => text).filter((text) => text.startsWith('Agent'));
+  expect(namesIn(alone)).toEqual(['Agent 0', 'Agent 1', 'Agent 2']);
+  expect(namesIn(draw([scene], [scene]))).toEqual(['Agents']);
+});
+
 const payoffs = (label: string, best: number): MatrixScene => ({
   kind: 'matrix',
   label,

@@ -154,6 +154,18 @@ test('Download all leaves out an earlier learner and her programs, unless she is
   for (const text of ['// First', 'Student 1', '// Second']) expect(all).toContain(text);
 });
 
+test('code that was only typed is back in its lesson after a crash', async ({ app, lab, page }) => {
+  const program = page.getByRole('textbox', { name: /Program/ });
+  await lab.open('lessons/programming');
+  await program.pressSequentially('// Mine');
+  // Unlike the items of Your work, this record has no backup.
+  await page.evaluate(() => localStorage.removeItem('murmuration.lesson-starts.programming'));
+  await page.goto('about:blank');
+  await lab.open('lessons/programming');
+  await app.press('Continue');
+  await expect(program).toContainText('// Mine');
+});
+
 test('the notice of a deleted step ends with the editor', async ({ app, lab, page }) => {
   await lab.open('lessons');
   await app.press('New lesson');

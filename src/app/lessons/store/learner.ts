@@ -1,8 +1,8 @@
 /** What a learner can do with their record of a lesson. The screen and the result file both read that one record. */
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import { stepIdOf } from '../../../teaching/lessons/lesson.ts';
-import { eraseItem } from '../../common/store/work/items.ts';
-import { draftStore, EXERCISE_PREFIX } from '../../playground/code/store/drafts.ts';
+import { eraseItem, exerciseSlot } from '../../common/store/work/items.ts';
+import { draftStore } from '../../playground/code/store/drafts.ts';
 import type { Casebook } from './cases.ts';
 import { identifyLesson } from './identity.ts';
 import { encodeResultFile } from './resultFile.ts';
@@ -52,8 +52,7 @@ export const recordSize = (opened: OpenedLesson, index: number, seed: number, ag
     sizes: { ...sizes, [seed]: [...new Set(sizes[seed]).add(agents)] },
   }));
 
-export const exerciseDraftId = (learner: string, { id }: StepWork): string =>
-  `${EXERCISE_PREFIX}${learner}-${id}`;
+export const exerciseDraftId = (learner: string, { id = '' }: StepWork): string => exerciseSlot(learner, id);
 
 /** The current learner's work, with the latest code of each exercise that has no passing program. */
 export function collectWork({ progressKey, lesson }: OpenedLesson): Work {

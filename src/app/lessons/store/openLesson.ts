@@ -35,7 +35,7 @@ export async function openLesson(id: string): Promise<OpenedLesson> {
   if (id.startsWith(PACKED_PREFIX)) {
     const loaded = await callEditor((editor) => editor.loadPackedLesson(id));
     const opened = { id, progressKey: progressKeyOf(loaded.lesson), lesson: reportNotices(loaded) };
-    await loadLearner(opened.progressKey);
+    await loadLearner(opened);
     inheritProgress(opened, loaded.named?.versions);
     return opened;
   }
@@ -43,8 +43,9 @@ export async function openLesson(id: string): Promise<OpenedLesson> {
   const lesson = builtInLessons.find((entry) => entry.id === progressKey)?.lesson;
   if (!lesson)
     throw invalidField('lesson', id, `one of ${builtInLessons.map((entry) => entry.id).join(', ')}`);
-  await loadLearner(progressKey);
-  return { id, progressKey, lesson: isStudentId(id) ? toStudentCopy(lesson) : lesson };
+  const opened = { id, progressKey, lesson: isStudentId(id) ? toStudentCopy(lesson) : lesson };
+  await loadLearner(opened);
+  return opened;
 }
 
 /** Validates a lesson's file, and returns the id that opens it. Examples that it names stay names. */

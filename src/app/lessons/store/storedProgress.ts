@@ -5,14 +5,9 @@ import { type Lesson, stepIdOf } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { storedRecords } from '../../common/store/storedRecords.ts';
 import { openCollection, type WorkRow } from '../../common/store/work/collection.ts';
-import {
-  EXERCISE_PREFIX,
-  itemStore,
-  loadBodies,
-  newWorkId,
-  type WorkItem,
-} from '../../common/store/work/items.ts';
-import { formerLearnerId, isHashedKey } from './former/upgrade.ts';
+import { findItem, itemStore, loadBodies, newWorkId, type WorkItem } from '../../common/store/work/items.ts';
+import { claimFormerPrograms, formerLearnerId } from './former/learners.ts';
+import { isHashedKey } from './former/upgrade.ts';
 import { identifyLesson } from './identity.ts';
 import { findPlace, noProgress, type Progress } from './progress.ts';
 import { encodeResultFile } from './resultFile.ts';
@@ -26,15 +21,22 @@ export interface OpenedLesson {
   lesson: Lesson;
 }
 
+/** The `progressKey` of a learner's lesson. Progress without `opened` was stored under it. */
+export const lessonKeyOf = (id: string, progress?: Progress): string =>
+  progress?.opened?.progressKey ?? findItem('progress', id)?.formerId ?? id;
+
 export const progressWork = openCollection<Progress>('progress', {
   isValid: ({ step, answers }) => Number.isInteger(step) && Number(step) >= 0 && isObject(answers),
   summarize: (progress, id) => ({
-    title: [progress.opened?.identity.title ?? `Lesson ${id}`, progress.name].filter(Boolean).join(', '),
+    title: [progress.opened?.identity.title ?? `Lesson ${lessonKeyOf(id)}`, progress.name]
+      .filter(Boolean)
+      .join(', '),
     tag: countWork(progress) > 0 ? undefined : 'minor',
   }),
   linkOf(id, progress) {
     if (progress?.opened) return lessonLink(progress.opened.id);
-    return isHashedKey(id) ? undefined : lessonLink(id);
+    const key = lessonKeyOf(id);
+    return isHashedKey(key) ? undefined : lessonLink(key);
   },
   toFile(progress) {
     const { opened, work, name = 'Unnamed' } = progress;
@@ -87,16 +89,18 @@ export function currentLearner(key: string): string {
 
 /** A learner's progress and the programs of their exercises, also if they are deleted. */
 export const listItemsOf = (learner: string): WorkItem[] =>
-  [...itemStore.getState().values()].filter(({ kind, id }) =>
-    kind === 'progress' ? id === learner : id.startsWith(`${EXERCISE_PREFIX}${learner}-`),
+  [...itemStore.getState().values()].filter(
+    ({ kind, id, owner }) => (kind === 'progress' ? id : owner) === learner,
   );
 
 /** Reads the current learner's work, and gives the next one an id. It rejects, so that they cannot pass for new. */
-export async function loadLearner(key: string): Promise<void> {
+export async function loadLearner({ progressKey: key, lesson }: OpenedLesson): Promise<void> {
+  const former = formerLearnerId(key, startsOf(key).count);
+  await claimFormerPrograms(lesson, former);
   const own = [startsOf(key).current ?? [], currentLearner(key)].flat().flatMap(listItemsOf);
   await loadBodies((item) => !item.deletedAt && own.includes(item));
   const record = startsOf(key);
-  const hasFormerWork = listItemsOf(formerLearnerId(key, record.count)).some(({ deletedAt }) => !deletedAt);
+  const hasFormerWork = listItemsOf(former).some(({ deletedAt }) => !deletedAt);
   if (record.next === undefined && !hasFormerWork) starts.write(key, { ...record, next: newWorkId() });
 }
 
@@ -105,9 +109,7 @@ export const currentProgress = (key: string): Progress =>
 
 /** The learners who have done something in a lesson, with the ids of their progress. */
 export const listLearners = (key: string, stored = progressWork.store.getState()): [string, Progress][] =>
-  [...stored].filter(
-    ([id, progress]) => (progress.opened?.progressKey ?? id) === key && countWork(progress) > 0,
-  );
+  [...stored].filter(([id, progress]) => lessonKeyOf(id, progress) === key && countWork(progress) > 0);
 
 /** The rows of the learners who have answered or handed in, and are no longer their lesson's current one. */
 export const listEarlierLearners = (items = itemStore.getState()): WorkRow[] =>

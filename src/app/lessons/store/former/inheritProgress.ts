@@ -3,6 +3,7 @@ import { type Lesson, toStudentCopy } from '../../../../teaching/lessons/lesson.
 import { packLesson, unpackLesson } from '../../../../teaching/lessons/links.ts';
 import {
   currentLearner,
+  lessonKeyOf,
   type OpenedLesson,
   progressWork,
   switchLearner,
@@ -33,7 +34,11 @@ export function inheritProgress(opened: OpenedLesson, versions: readonly Lesson[
   const copies = [lesson, ...versions].flatMap((version) => [version, toStudentCopy(version)]);
   const versionByKey = new Map(copies.map((version) => [formerProgressKey(packLesson(version)), version]));
   for (const link of [id, withoutIds(id)]) versionByKey.set(formerProgressKey(link), lesson);
-  const found = [...versionByKey].filter(([key]) => stored.has(key) && !stored.get(key)?.opened);
+  const found = [...versionByKey].flatMap(([key, version]) =>
+    [...stored]
+      .filter(([learner, one]) => !one.opened && lessonKeyOf(learner) === key)
+      .map(([learner]) => [learner, version] as const),
+  );
   if (found.length === 0) return;
 
   function fullness(learner: string): number {

@@ -49,10 +49,6 @@ export function formerProgressKey(id: string): string {
 /** Whether a key is the hash of a shared lesson's link. Its progress has no address until that lesson is opened again. */
 export const isHashedKey = (key: string): boolean => /^\d+-\d+$/.test(key);
 
-/** Up to release 0.16, the id of the learner who followed `count` others. Their work may be stored under it. */
-export const formerLearnerId = (key: string, count: number): string =>
-  count === 0 ? key : `${key}.${count + 1}`;
-
 /** A draft may have been handed out as it is, unless nothing in it is graded. `id` is the draft's. */
 export function upgradeDraft(id: string, lesson: Lesson): { lesson: Lesson; handedOut: Lesson[] } {
   const frozen = withFrozenIds(lesson);
