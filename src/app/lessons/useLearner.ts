@@ -1,4 +1,4 @@
-import { useEffect, useEffectEvent, useState } from 'react';
+import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { presentingStore } from '../common/store/presentation.ts';
 import { routeStore, updateHistory } from '../common/store/route.ts';
@@ -31,7 +31,8 @@ const isJustReloaded = (): boolean =>
 function useArrivals(onArrive: () => void): void {
   const visit = useStore(routeStore, (route) => route.visit);
   const arrive = useEffectEvent(onArrive);
-  useEffect(() => {
+  // Before the first paint, so that no answer flashes up.
+  useLayoutEffect(() => {
     const { hash } = location;
     // Within the lesson, the browser's Back and Forward come to an entry that has its mark.
     function checkEntry(): void {

@@ -47,7 +47,7 @@ export function usePosition(
     if (!isOwnProgress || findPlace(lesson, currentProgress(progressKey)) === reached) return;
     updateProgress({ id, progressKey, lesson }, () => ({ step: reached, stepId: undefined }));
   }, [id, progressKey, lesson, reached, isOwnProgress]);
-  useEffect(() => {
+  useLayoutEffect(() => {
     if (isNamed) return;
     replaceHash(link);
     if (page) showNotice({ id: 'lesson-step', text: `This lesson has no step “${page.slice(0, 20)}”.` });
