@@ -80,7 +80,7 @@ it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline', asy
   for (const agents of [1, 2, 16, 64]) {
     expect(output(agents)).toBeGreaterThan(0);
     const { text } = stateResults(withShownControls(setup, { agents }), results);
-    const [growth, loss] = text.split('\n');
+    const [growth, loss] = text.split(/(?<=\.) /);
     const [pattern, holds] = claims.find(([one]) => one.test(growth)) ?? expect.unreachable(text);
     expect(holds(Number(pattern.exec(growth)![1])), `${text} ${setup.axis.values.map(output).join()}`).toBe(
       true,

@@ -11,6 +11,7 @@ import { learningEffects } from './learningEffects.ts';
 import { protocolEffects } from './protocolEffects.ts';
 import { questionEffects } from './questionEffects.ts';
 import { workflowEffects } from './workflowEffects.ts';
+import { pathsOfRow } from '../../../src/content/schema/rows.ts';
 
 const crash = (time: number, ...agents: number[]): Command[] =>
   agents.map((agent) => ({ time, do: 'crash', agent }));
@@ -322,7 +323,15 @@ describe.each(examples)('example $id', (example) => {
       scenario,
       view: { controls = [], charts = [], xAxis },
     } = example.document;
-    for (const path of controls) expect(completeScenario(scenario)).toHaveProperty(path);
+    const { rows = [] } = example.document.display ?? {};
+    const paths = controls.flatMap(
+      (id) =>
+        rows
+          .filter((row) => row.id === id)
+          .map(pathsOfRow)
+          .at(0) ?? id,
+    );
+    for (const path of paths) expect(completeScenario(scenario)).toHaveProperty(path);
     const metrics = charts.filter((chart) => !chart.startsWith('agents:'));
     for (const id of xAxis ? [...metrics, xAxis] : metrics)
       expect(Number.isFinite(read(id.replace('rate:', ''))), id).toBe(true);
