@@ -17,6 +17,9 @@ import type { MetricSeries } from '../../../src/engine/contract/session.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { partsOf } from '../../../src/engine/open.ts';
 import { MetricRun } from '../../../src/engine/session/metricRun.ts';
+import { findCompoundRow } from '../../../src/content/schema/rows.ts';
+import { findOption, withSettings } from '../../../src/document/rows.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 
 export const catalog = describeCatalog();
 
@@ -26,11 +29,22 @@ export function findExample(id: string): Example {
   return example;
 }
 
+/** A row that sets several things takes the position of an option as its value. */
+export function changeControl({ display }: PlaygroundDocument, scenario: Scenario, path: string, value: Value): Scenario {
+  const row = findCompoundRow(display, path);
+  return row ? withSettings(scenario, row.options[Number(value)].set) : withValue(scenario, path, value);
+}
+
 export const tweak = (document: PlaygroundDocument, path: string, value: Value): PlaygroundDocument =>
-  reviseDocument(catalog, document, withValue(document.scenario, path, value), document.commands);
+  reviseDocument(catalog, document, changeControl(document, document.scenario, path, value), document.commands);
 
 /** A control's other options, or its slider's values at both ends and after a quarter of the way. */
 export function otherValues({ document }: Example, path: string): Value[] {
+  const row = findCompoundRow(document.display, path);
+  if (row) {
+    const chosen = findOption(catalog, document.scenario, row);
+    return row.options.flatMap((option, position) => (option === chosen ? [] : position));
+  }
   const parameter = findParameter(catalog, document.scenario, path);
   if (!parameter) throw new Error(`There is no parameter "${path}"`);
   const { param, value } = parameter;

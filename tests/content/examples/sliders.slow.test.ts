@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import { afterEach, describe, expect, it } from 'vitest';
-import { findParameter, withValue } from '../../../src/document/parameters.ts';
+import { findParameter } from '../../../src/document/parameters.ts';
 import type { RunSpec, ViewSettings } from '../../../src/content/schema/document.ts';
 import { timeAfter } from '../../../src/document/links/pacing.ts';
 import type { Example } from '../../../src/content/examples/example.ts';
@@ -9,6 +9,8 @@ import type { Param, Value } from '../../../src/engine/contract/params.ts';
 import { driveWithoutHistory } from '../../app/session/helpers.ts';
 import { catalog } from '../../helpers/demos.ts';
 import { sampledById } from '../../helpers/sample.ts';
+import { findCompoundRow } from '../../../src/content/schema/rows.ts';
+import { changeControl, otherValues } from '../../app/playground/tweaks.ts';
 
 /** The slider is moved after this many seconds of playback, when a single event is over. */
 const LATE_SECONDS = 20;
@@ -57,20 +59,21 @@ function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   const { view } = document;
   const { scenario, commands } = run;
   const parameter = findParameter(catalog, scenario, path);
-  if (!parameter) return false;
+  const isRow = findCompoundRow(document.display, path) !== undefined;
+  if (!parameter && !isRow) return false;
   const late = timeAfter(view, LATE_SECONDS);
-  const isLive = parameter.param.live && late < slidersReplayFrom;
+  const isLive = parameter?.param.live && late < slidersReplayFrom;
   const from = isLive ? late : (slidersResumeAt ?? view.start ?? 0);
   const key = JSON.stringify([scenario, commands, from]);
   const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
   originals.set(key, original);
-  const values = (sliderStops?.[path] ?? valuesOf(parameter.param, sliderRanges?.[path])).filter(
+  const values = parameter ? (sliderStops?.[path] ?? valuesOf(parameter.param, sliderRanges?.[path])).filter(
     (one) => one !== parameter.value,
-  );
+  ) : otherValues(example, path);
   return values.some((value) => {
     const changed: RunSpec = isLive
       ? { scenario, commands: [...commands, { time: late, do: 'set', path, value }] }
-      : { scenario: withValue(scenario, path, value), commands };
+      : { scenario: changeControl(document, scenario, path, value), commands };
     let glance = 0;
     for (const picture of watch(changed, view, from)) {
       original.seen[glance] ??= original.rest.next().value;

@@ -9,6 +9,7 @@ import { defaultExample, examples } from '../../../src/content/examples/index.ts
 import type { Lesson } from '../../../src/teaching/lessons/lesson.ts';
 import { encodeLessonFile, packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
+import { documentToJson } from '../../../src/document/links/savedFile.ts';
 
 const { example, display, ...runs } = defaultExample.document;
 const own = { ...runs, display };
@@ -73,7 +74,7 @@ it('keeps as many obstacles and options of a row as are allowed', () => {
   expect(loadJson({ ...runs, models: 1000, display })).toMatchObject({ document: { display }, notices: [] });
 });
 
-it('opens stored alternatives as a row', () => {
+it('opens stored alternatives as a row, and saves that row as it was', () => {
   const limit = { label: 'Limit', path: 'network.bandwidth', help: 'Limits sending.', value: 6 };
   const alternatives = { label: 'Mode', path: 'network.mode', options: { a: 'First', b: 'Second' }, limit };
   const { document, notices } = loadJson({ ...runs, models: 1000, display: { alternatives } });
@@ -83,6 +84,7 @@ it('opens stored alternatives as a row', () => {
   ];
   expect(notices).toEqual([]);
   expect(document.display).toEqual({ rows: [{ id: 'network.mode', label: 'Mode', options, limit }] });
+  expect(documentToJson(document).display).toEqual({ alternatives });
 });
 
 it.each([
