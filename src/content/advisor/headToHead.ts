@@ -27,7 +27,8 @@ export const findFavouringLoss = (design: Candidate): typeof STATE_LOSS =>
 const formatSuccess = ({ success }: Candidate): string =>
   `${success > 99 || success < 1 ? success : Math.round(success)}%`;
 
-function nameDesign({ design, agents }: Candidate): string {
+function nameDesign({ design, agents, passes }: Candidate): string {
+  if (passes > 1) return `one agent that makes ${passes} passes`;
   const workers = `an orchestrator with ${agents - 1} ${agents === 2 ? 'worker' : 'workers'}`;
   const names: Record<string, string> = {
     lead: workers,
@@ -37,12 +38,11 @@ function nameDesign({ design, agents }: Candidate): string {
     vote: `${agents} voting agents`,
     alone: 'one agent that retries',
     stops: 'one agent without retries',
-    restarts: 'one agent that makes several passes',
   };
   return names[design];
 }
 
-const nameRival = (rival: Candidate): string => (isTeam(rival) ? 'the best team' : 'one agent');
+const nameRival = (rival: Candidate): string => (isTeam(rival) ? 'the best team' : 'the best single agent');
 
 /** `effort` is the cost and time of a task, in words. */
 export function describeRecommendation(
@@ -71,6 +71,6 @@ export function describeDependence(pair: Pair, rivalEffort: string, lossless?: P
 
 /** The two assumptions that favour a team most. */
 export function describeScope(all: readonly Candidate[]): string {
-  const hasPasses = all.some(({ design }) => design === 'restarts');
-  return `Only whole tasks count${hasPasses ? '' : '; one agent gets one pass'}.`;
+  const hasPasses = all.some(({ passes }) => passes > 1);
+  return `Only whole tasks count${hasPasses ? '' : '; the budget gives one agent only one pass'}.`;
 }

@@ -5,6 +5,7 @@ import { estimate } from '../../analysis/statistics/interval.ts';
 import { compareOutcomes, type Outcomes, type Relation, relate } from '../../analysis/statistics/relation.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { allDesigns } from '../questions/setting.ts';
+import { PASSES_PATH } from './question.ts';
 
 /** Costs, and times, count as equal within this many percent. */
 export const TIE_PERCENT = 5;
@@ -48,6 +49,8 @@ export interface TradeOff {
 export interface Candidate extends TradeOff {
   design: string;
   agents: number;
+  /** How often the whole task is solved from scratch. */
+  passes: number;
   /** Half of the 95% confidence interval of `success`. */
   margin: number;
   /** In %. */
@@ -87,6 +90,7 @@ function toCandidate(
   return {
     design: design.id,
     agents,
+    passes: Number(design.patch[PASSES_PATH] ?? 1),
     success: Number(mean.toFixed(1)),
     outcomes: successRates,
     margin: half,
@@ -103,20 +107,27 @@ function toCandidate(
   };
 }
 
-/** Every simulated design that gets anything done, the most successful first. */
-export function listCandidates(
+export function measureCandidates(
   question: Question,
   samples: readonly Sample[],
   inputs: AdvisorInputs,
 ): Candidate[] {
-  const measured = allDesigns(question).flatMap((design) => {
+  return allDesigns(question).flatMap((design) => {
     // The other designs are the single-agent baselines.
     const isTeam = question.designs.includes(design);
     return samples
       .filter((sample) => sample.design === design.id)
       .map((sample) => toCandidate(design, isTeam ? (sample.at ?? 1) : 1, sample, inputs));
   });
-  const ranked = measured
+}
+
+/** Every simulated design that gets anything done, the most successful first. */
+export function listCandidates(
+  question: Question,
+  samples: readonly Sample[],
+  inputs: AdvisorInputs,
+): Candidate[] {
+  const ranked = measureCandidates(question, samples, inputs)
     .filter(({ stepsCorrect, minutes, dollars }) => stepsCorrect > 0 && Number.isFinite(minutes + dollars))
     .toSorted((a, b) => b.success - a.success || b.stepsCorrect - a.stepsCorrect || a.agents - b.agents);
   // Agents that never get work change nothing, so only the smallest such team is kept.

@@ -14,11 +14,17 @@ import {
   type TradeOff,
 } from '../../../src/content/advisor/recommend.ts';
 import shipped from '../../../src/content/advisor/samples.json';
-import { advisorStudy, listShippedStudies } from '../../../src/content/advisor/study.ts';
+import {
+  advisorStudy,
+  choiceStudy,
+  firstSeedOf,
+  reportStudy,
+  shippedTasks,
+} from '../../../src/content/advisor/study.ts';
 import { computeSamples } from '../../../src/node/tools/computeSamples.ts';
 import type { Sample } from '../../../src/analysis/studies/sweep/sweep.ts';
 import { type AdvisorInputs, defaultInputs } from '../../../src/content/questions/advisor/inputs.ts';
-import { type Advice, advise } from '../../../src/app/questions/advisor/store/advice.ts';
+import { type Advice, advise, listChosen, withFreshResults } from '../../../src/content/advisor/advice.ts';
 import {
   formatAdvisorLink,
   losslessStudy,
@@ -87,6 +93,7 @@ describe('one agent against a team', () => {
     ...design(success, 10, 1, 3),
     design: id,
     agents: 1,
+    passes: 1,
     margin: 3,
     stepsCorrect: 90,
     stoppedByBudget: 0,
@@ -99,7 +106,7 @@ describe('one agent against a team', () => {
   it.each([
     [[46, 18], [46, 47], 'rests on overlooked subtasks: with none, 46% against 47%'],
     [[46, 18], [60, 47], 'holds without overlooked subtasks'],
-    [[46, 43], [46, 47], 'too close to call, and one agent takes $1'],
+    [[46, 43], [46, 47], 'too close to call, and the best single agent takes $1'],
   ])('at %j, and %j without the fitted loss, says "%s"', (fitted, lossless, text) => {
     expect(describeDependence(pair(fitted), '$1', pair(lossless))).toContain(text);
   });
@@ -115,15 +122,20 @@ describe('one agent against a team', () => {
 
   it('recommends one design, and never rounds up to 100%', () => {
     expect(describeRecommendation(...pair([99.7, 26.2]), '$1')).toBe(
-      'Try an orchestrator with 7 workers, at $1 a task: it solves 99.7%, against 26% for one agent.',
+      'Try an orchestrator with 7 workers, at $1 a task: it solves 99.7%, against 26% for the best single agent.',
     );
   });
 
   it('tests a team’s lead on the runs that the slider gives at 0%', () => {
     const state = { inputs: defaultInputs };
-    const { lead, alone, stops } = advisorStudy(withOverlook(state, 0)).designs;
-    expect(alone).toHaveProperty(['architecture.overlook'], 0);
-    expect(losslessStudy(state, pair([72, 26])).designs).toEqual({ lead, alone, stops });
+    const {
+      talk: _talk,
+      apart: _apart,
+      vote: _vote,
+      ...compared
+    } = advisorStudy(withOverlook(state, 0)).designs;
+    expect(compared.alone).toHaveProperty(['architecture.overlook'], 0);
+    expect(losslessStudy(state, pair([72, 26])).designs).toEqual(compared);
   });
 
   it.each([undefined, { design: 'hybrid', agents: 8 }, { design: 'stops', agents: 1 }])(
@@ -144,28 +156,61 @@ describe('one agent against a team', () => {
 
 describe('the shipped runs', () => {
   it.each([0, 1])(
-    'of study %d match the engine (if not, run `npm run generate -- answers my-task`)',
+    'of task %d match the engine (if not, run `npm run generate -- answers my-task`)',
     (index) => {
-      const fresh = computeSamples({ ...listShippedStudies()[index], vary: { agents: [4] }, seeds: 2 }, 1);
-      expect(fresh).toHaveLength(6);
-      for (const { design: id, at, outcomes } of fresh) {
-        const stored = shipped[index].filter((one) => one.design === id);
-        expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(outcomes);
+      const task = shippedTasks[index];
+      const { choice, report } = shipped[index];
+      const chosen = listChosen(advise(task.inputs, choice, true));
+      const checks = [
+        { study: { ...choiceStudy(task), vary: { agents: [4] } }, samples: choice, count: 8 },
+        { study: reportStudy(task, chosen), samples: report, count: 2 },
+      ];
+      for (const { study, samples, count } of checks) {
+        const fresh = computeSamples({ ...study, seeds: 2 }, firstSeedOf(study));
+        expect(fresh).toHaveLength(count);
+        for (const { design: id, at, outcomes } of fresh) {
+          const stored = samples.filter((one) => one.design === id);
+          expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(
+            outcomes,
+          );
+        }
       }
     },
   );
 
-  it('recommend a team only if one agent overlooks subtasks', () => {
-    const [fitted, none] = shipped.map(
-      (samples) => advise(defaultInputs, samples, true).recommendation?.agents,
-    );
-    expect(fitted).toBeGreaterThan(1);
-    expect(none).toBe(1);
+  it('are reported on other seeds than those that chose them', () => {
+    const [task] = shippedTasks;
+    const chosen = advise(task.inputs, shipped[0].choice, true);
+    const report = reportStudy(task, listChosen(chosen));
+    expect(firstSeedOf(choiceStudy(task))).toBe(firstSeedOf(report) + report.seeds);
+    const shown = listChosen(withFreshResults(chosen, task.inputs, shipped[0].report));
+    expect(shown.map(({ design: id }) => id)).toEqual(listChosen(chosen).map(({ design: id }) => id));
+    expect(shown.map(({ outcomes }) => outcomes)).toEqual(shipped[0].report.map(({ outcomes }) => outcomes));
+    expect(listChosen(withFreshResults(chosen, task.inputs, []))).toEqual([]);
+  });
+
+  it('open on a single agent whose passes find what one pass overlooks', () => {
+    const advice = advise(defaultInputs, shipped[0].choice, true);
+    const single = listChosen(advice).find(({ agents }) => agents === 1);
+    const onePass = advice.all.find(({ design: id }) => id === 'alone');
+    expect(single?.passes).toBe(3);
+    expect(single?.success).toBeGreaterThan(2 * onePass!.success);
   });
 });
 
+it.each([
+  [1.4, {}],
+  [2, { 'passes-2': 2 }],
+  [2.5, { restarts: 2 }],
+  [4, { 'passes-2': 2, restarts: 3, 'passes-4': 4 }],
+])('gives one agent every number of passes within a budget of %d', (passes, expected) => {
+  const { designs } = advisorStudy({ inputs: { ...defaultInputs, passes } });
+  const counts = Object.entries(designs).map(([id, patch]) => [id, patch['architecture.again']] as const);
+  expect(Object.fromEntries(counts.filter(([, count]) => Number(count) > 1))).toEqual(expected);
+});
+
 it('does not recommend an orchestrator with one worker for a lead that is too close to call', () => {
-  const inputs = { ...defaultInputs, parallel: 20, accuracy: 95 };
+  const inputs = { ...defaultInputs, parallel: 20, accuracy: 95, passes: 1.4 };
   const samples = computeSamples({ ...advisorStudy({ inputs }), vary: { agents: [2] } }, 1);
   const { all, recommendation } = advise(inputs, samples, true);
   expect([all[0].design, recommendation?.design]).toEqual(['lead', 'alone']);
@@ -191,7 +236,7 @@ describe('failing designs', () => {
   it.each([
     ['80 min deadline stops', { deadline: 100 }, { deadline: 80 }, { deadline: 0 }],
     ['5 min deadline is too short', { quality: 0 }, { deadline: 5 }, { deadline: 0 }],
-    ['1.4× token budget', { deadline: 10, budget: 90 }, {}, { passes: 2.8 }],
+    ['1.4× token budget', { deadline: 10, budget: 90 }, { passes: 1.4 }, { passes: 2.8 }],
     ['10× token budget', { budget: 90 }, { passes: 10 }, undefined],
     ['70% step accuracy', {}, { accuracy: 70, tests: false }, { tests: true }],
     ['all 200 steps', { deadline: 100 }, { steps: 200, deadline: 80 }, { deadline: 0 }],

@@ -10,7 +10,7 @@ import { Caveat } from '../../common/Caveat.tsx';
 import { useLinkProblems } from '../../common/useLinkProblems.ts';
 import { SweepStatus } from '../../views/sweep/SweepStatus.tsx';
 import { AdvisorForm } from './AdvisorForm.tsx';
-import type { Advice } from './store/advice.ts';
+import type { Advice } from '../../../content/advisor/advice.ts';
 import { type AdvisorState, formatAdvisorLink, parseAdvisorLink, withInputs } from './store/advisor.ts';
 import { playgroundLink } from './store/playgroundLink.ts';
 import { useAdvice } from './useAdvice.ts';
@@ -26,12 +26,13 @@ function Method({ state, advice }: { state: AdvisorState; advice: Advice }): Rea
         fails if that happens in under {MIN_SUCCESS}% of tasks. Among the designs that are not clearly behind
         the highest success rate, the lowest cost per success decides, then the shortest time; differences
         within {TIE_PERCENT}% count as ties. A team must also win by these rules against the best single agent
-        alone.
+        alone. The chosen design and its rival then run on {howMany.seeds} other seeds, which give the figures
+        above.
       </p>
       {Object.keys(state.changes ?? {}).length === 0 && <p>{describeOnePass(state.inputs)}</p>}
       <p>
-        A retry cannot find an overlooked subtask, but another agent or pass can. One agent gets several
-        passes if the token budget is above 2×. {explainWastedBudget(advice.all)}
+        A retry cannot find an overlooked subtask, but another agent or pass can. One agent is tried with
+        every number of passes that the token budget allows. {explainWastedBudget(advice.all)}
       </p>
       <p>
         In the model, a team can cost less than one agent because each of its agents reads a shorter context;

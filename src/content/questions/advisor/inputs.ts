@@ -106,7 +106,8 @@ export const defaultInputs: AdvisorInputs = {
   deadline: 0,
   tokens: 3000,
   inputPrice: 3,
-  passes: 1.4,
+  // Enough for one agent to make several passes, without which it cannot find what it overlooked.
+  passes: 3,
   outputPrice: 15,
   cachePrice: 0.3,
   outputShare: 25,
@@ -123,6 +124,7 @@ export const impliedInputs: AdvisorInputs = {
   ...defaultInputs,
   accuracy: 70,
   deadline: 80,
+  passes: 1.4,
   spread: IMPLIED_SPREAD,
 };
 

@@ -20,7 +20,7 @@ import {
 } from '../../../../content/questions/advisor/inputs.ts';
 import type { Patch, Setting } from '../../../../content/questions/question.ts';
 import { defaultSetting } from '../../../../content/questions/setting.ts';
-import { advisorStudy } from '../../../../content/advisor/study.ts';
+import { reportStudy } from '../../../../content/advisor/study.ts';
 import { roundNoise } from '../../../../document/quantity.ts';
 
 type Selection = Pick<Candidate, 'design' | 'agents'>;
@@ -67,16 +67,9 @@ export function formatAdvisorLink(state: AdvisorState, selected?: Selection): st
 export function losslessStudy(state: AdvisorState, [recommended, rival]: Pair): Study {
   const team = recommended.agents > 1 ? recommended : rival;
   const { baselines = [] } = advisorQuestion(state.inputs);
-  const ids = [team.design, ...baselines.map(({ id }) => id)];
-  const study = advisorStudy({
-    ...state,
-    changes: { ...state.changes, [findFavouringLoss(recommended).path]: 0 },
-  });
-  return {
-    ...study,
-    vary: { agents: [team.agents] },
-    designs: Object.fromEntries(ids.map((id) => [id, study.designs[id]])),
-  };
+  const singleAgents = baselines.map(({ id }) => ({ design: id, agents: 1 }));
+  const changes = { ...state.changes, [findFavouringLoss(recommended).path]: 0 };
+  return reportStudy({ ...state, changes }, [team, ...singleAgents]);
 }
 
 export const withInputs = (
