@@ -106,6 +106,22 @@ test('a table that can be read in two ways is fitted once the user has chosen', 
   await expect(playground.view).toContainText(/Throughput grows.* from 19\.9 to 159/);
 });
 
+test('failed requests are left out of a dropped load test, and asked about for its latency', async ({
+  playground,
+  page,
+}) => {
+  const rows = [10, 20, 40, 80, 160, 320].map((n) => {
+    const sent = n === 10 ? 101 : 10 * n;
+    return [n, sent, Math.max(0, 1 - 400 / sent), n > 40 ? 4000 / n : 100 + n];
+  });
+  await playground.openExample('raft');
+  await playground.dropFile('load.csv', ['users,rps,error_rate,latency_ms', ...rows].join('\n'));
+  await expect(playground.view).toContainText('"Successful rps" was fitted');
+  await playground.choose('Value', 'latency_ms');
+  await page.getByRole('button', { name: 'Yes, leave out users = 80, 160, 320' }).click();
+  await expect.poll(async () => (await readLink(page.url())).view.measured?.y).toBe('Finished latency_ms');
+});
+
 test('a dropped table is fitted, and survives a reload', async ({ playground, page }) => {
   const throughput = (n: number) => (50 * n) / (1 + 0.02 * (n - 1) + 0.001 * n * (n - 1));
   const rows = [2, 8, 8, 24, 48, 96].map((n) => `${n};${throughput(n)};${n / throughput(n)}`);

@@ -155,28 +155,23 @@ describe('one agent against a team', () => {
 });
 
 describe('the shipped runs', () => {
-  it.each([0, 1])(
-    'of task %d match the engine (if not, run `npm run generate -- answers my-task`)',
-    (index) => {
-      const task = shippedTasks[index];
-      const { choice, report } = shipped[index];
-      const chosen = listChosen(advise(task.inputs, choice, true));
-      const checks = [
-        { study: { ...choiceStudy(task), vary: { agents: [4] } }, samples: choice, count: 8 },
-        { study: reportStudy(task, chosen), samples: report, count: 2 },
-      ];
-      for (const { study, samples, count } of checks) {
-        const fresh = computeSamples({ ...study, seeds: 2 }, firstSeedOf(study));
-        expect(fresh).toHaveLength(count);
-        for (const { design: id, at, outcomes } of fresh) {
-          const stored = samples.filter((one) => one.design === id);
-          expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(
-            outcomes,
-          );
-        }
+  it.each([0, 1])('of task %d match the engine (if not, run `npm run generate -- answers`)', (index) => {
+    const task = shippedTasks[index];
+    const { choice, report } = shipped[index];
+    const chosen = listChosen(advise(task.inputs, choice, true));
+    const checks = [
+      { study: { ...choiceStudy(task), vary: { agents: [4] } }, samples: choice, count: 8 },
+      { study: reportStudy(task, chosen), samples: report, count: 2 },
+    ];
+    for (const { study, samples, count } of checks) {
+      const fresh = computeSamples({ ...study, seeds: 2 }, firstSeedOf(study));
+      expect(fresh).toHaveLength(count);
+      for (const { design: id, at, outcomes } of fresh) {
+        const stored = samples.filter((one) => one.design === id);
+        expect((stored.find((one) => one.at === at) ?? stored[0]).outcomes.slice(0, 2), id).toEqual(outcomes);
       }
-    },
-  );
+    }
+  });
 
   it('are reported on other seeds than those that chose them', () => {
     const [task] = shippedTasks;
