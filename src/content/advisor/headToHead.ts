@@ -58,7 +58,7 @@ export function describeRecommendation(
 export function describeDependence(pair: Pair, rivalEffort: string, lossless?: Pair): string {
   const relation = relateSuccess(...pair);
   if (relation !== 'ahead') {
-    const closeness = { tied: 'tied', unknown: 'too close to call', behind: 'close' };
+    const closeness = { tied: 'tied', unknown: 'too close to call', behind: 'lower' };
     return `Success is ${closeness[relation]}, and ${nameRival(pair[1])} takes ${rivalEffort}.`;
   }
   if (!lossless) return '';

@@ -121,7 +121,7 @@ export function applyCorrection(choice: TableChoice, wants: boolean | undefined)
     const reason = `${sign} It was fitted as it stands.`;
     return { table, reading, ambiguities: [...ambiguities, { option: 'y', reason, alternatives: [name] }] };
   }
-  const reason = `${sign} ${quote(name)} was fitted, to ${remedy}.`;
+  const reason = `${sign} It was corrected to ${remedy}, as ${quote(name)}.`;
   return {
     table,
     reading: { ...reading, y: name },

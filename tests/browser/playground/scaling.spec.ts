@@ -116,7 +116,7 @@ test('failed requests are left out of a dropped load test, and asked about for i
   });
   await playground.openExample('raft');
   await playground.dropFile('load.csv', ['users,rps,error_rate,latency_ms', ...rows].join('\n'));
-  await expect(playground.view).toContainText('"Successful rps" was fitted');
+  await expect(playground.view).toContainText('Predicted for 640 users: 400 rps');
   await playground.choose('Value', 'latency_ms');
   await page.getByRole('button', { name: 'Yes, leave out users = 80, 160, 320' }).click();
   await expect.poll(async () => (await readLink(page.url())).view.measured?.y).toBe('Finished latency_ms');

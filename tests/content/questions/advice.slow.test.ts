@@ -173,6 +173,14 @@ describe('the shipped runs', () => {
     }
   });
 
+  it('recommend a team only if one agent overlooks subtasks', () => {
+    const [fitted, none] = shipped.map(
+      ({ choice }) => advise(defaultInputs, choice, true).recommendation?.agents,
+    );
+    expect(fitted).toBeGreaterThan(1);
+    expect(none).toBe(1);
+  });
+
   it('are reported on other seeds than those that chose them', () => {
     const [task] = shippedTasks;
     const chosen = advise(task.inputs, shipped[0].choice, true);

@@ -74,22 +74,31 @@ function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): R
   const byId = new Map(report.runs.map((run) => [run.row.id, run]));
   const readX = (run: Run): number | null => (xResource ? run[xResource] : run.row.llmCalls);
   const readY = (run: Run): number | null => (yResource ? run[yResource] : run.row.toolCalls);
-  const runsByGroup = groups.map(({ traceIds }) =>
-    traceIds.flatMap((id) => byId.get(id) ?? []).filter((run) => readX(run) !== null && readY(run) !== null),
-  );
+  const plotted = groups.map(({ name, traceIds }) => ({
+    name,
+    runs: traceIds
+      .flatMap((id) => byId.get(id) ?? [])
+      .filter((run) => readX(run) !== null && readY(run) !== null),
+  }));
+  // Among its group's points, a run that broke off would pass for a fast and cheap one.
+  const crashed = plotted.flatMap(({ runs }) => runs.filter(({ row }) => row.failed));
+  const sets = [
+    ...plotted.map(({ name, runs }) => ({ name, runs: runs.filter(({ row }) => !row.failed) })),
+    ...(crashed.length > 0 ? [{ name: 'Ended in an error', runs: crashed }] : []),
+  ];
   return (
     <Chart
       toolbarTarget={toolbarTarget}
       x={{ ...(xResource ? AXES[xResource] : { label: 'Model calls per run' }), include: [0] }}
       y={yResource ? AXES[yResource] : { label: 'Tool calls per run' }}
-      series={runsByGroup.map((runs, index) => ({
-        label: groups[index].name,
+      series={sets.map(({ name, runs }) => ({
+        label: name,
         mark: 'points',
         x: runs.map((run) => readX(run) ?? 0),
         y: runs.map((run) => readY(run) ?? 0),
         pointLabels: runs.map(({ label }) => label),
       }))}
-      onSelect={({ series, index }) => void showTrace(source, runsByGroup[series][index].row.id)}
+      onSelect={({ series, index }) => void showTrace(source, sets[series].runs[index].row.id)}
     />
   );
 }
