@@ -119,7 +119,7 @@ test('failed requests are left out of a dropped load test, and asked about for i
   await expect(playground.view).toContainText('Predicted for 640 users: 400 rps');
   await playground.choose('Value', 'latency_ms');
   await page.getByRole('button', { name: 'Yes, leave out users = 80, 160, 320' }).click();
-  await expect.poll(async () => (await readLink(page.url())).view.measured?.y).toBe('Finished latency_ms');
+  await expect(playground.view).toContainText(/Finished latency.* from 110.* to 140/);
 });
 
 test('a dropped table is fitted, and survives a reload', async ({ playground, page }) => {

@@ -24,7 +24,7 @@ const runs = (
       task_id: task?.(index) ?? '',
     }),
   }));
-const finishedTeam = teamSpans.with(-1, { ...teamSpans.at(-1), status: {} });
+const finishedTeam = [...teamSpans.slice(0, -1), { ...teamSpans.at(-1), status: {} }];
 const outcomes = (...parts: [score: number, count: number][]): number[] =>
   parts.flatMap(([score, count]) => Array(count).fill(score));
 const summarize = (files: TraceFile[], options: SummaryOptions = { groupBy: 'folder' }) =>
