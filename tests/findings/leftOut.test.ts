@@ -7,7 +7,8 @@ import { markWinner } from '../../src/findings/scores.ts';
 import { headlineOf, lineOf, time } from './general/lines.ts';
 
 const less = { better: 'less' } as const;
-const failing = (percent: number) => (percent > 0 ? { leftOut: { percent, clause: 'of requests fail' } } : {});
+const failing = (percent: number) =>
+  percent > 0 ? { leftOut: { percent, clause: 'of requests fail' } } : {};
 const result = (mean: number, percent = 0): Result => ({ outcomes: [mean, mean], ...failing(percent) });
 
 describe('a share', () => {

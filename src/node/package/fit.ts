@@ -96,12 +96,16 @@ function selectFromStudy({ header: { study }, rows }: Table, options: FitOptions
   );
   if (other)
     throw new RangeError(`the study also varies ${other}; expected only ${x} to vary within a design`);
-  const { pairs, leftOut, rounded } = readStudyCurve(study, own, x, y);
+  const { pairs, leftOut, failing, rounded } = readStudyCurve(study, own, x, y);
   const warnings: string[] = [];
   if (leftOut.length > 0)
     warnings.push(
       `${leftOut.length} of ${own.length} runs were left out, because some runs with their value of ${x} have no result.`,
       ...brokenWarnings(study, own),
+    );
+  if (failing.length > 0)
+    warnings.push(
+      `The runs with ${x} ${listSome(failing)} were left out, because they serve far less of the work than others.`,
     );
   if (rounded.length > 0)
     warnings.push(

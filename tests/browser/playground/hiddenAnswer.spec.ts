@@ -26,7 +26,7 @@ async function expectOnlyQuestion(page: Page): Promise<void> {
   await expect(page).toHaveTitle(`${QUESTION} · Murmuration`);
   await expect(page.locator('.playground-result, .small-curve, .track-winner')).toHaveCount(0);
   await expect(page.locator('.playground')).not.toContainText(
-    /Better|wait too long|\d%|Why\?|When\?|Compare|Scaling|Try/,
+    /Better|Faster|Cheaper|wait too long|\d%|Why\?|When\?|Compare|Scaling|Try/,
     { useInnerText: true },
   );
 }

@@ -10,7 +10,7 @@ test('compared headers give the designs’ results and mark the winner, until a 
     '25 s until all know, on average',
     '60 s until all know, on average',
   ]);
-  await expect(panes.first().locator('.playground-mark')).toHaveText(/Better/);
+  await expect(panes.first().locator('.playground-mark')).toHaveText(/Faster/);
   await expect(page.locator('.playground-mark')).toHaveCount(1);
   await expect(panes.first().locator('.playground-live')).toHaveText(/% of agents reached now$/);
 

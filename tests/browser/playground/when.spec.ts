@@ -14,7 +14,7 @@ test('dragging the map’s dot moves both sliders and the runs, as one undo step
   await playground.openExample('gossip');
   await playground.click('When?');
   await expect(playground.button('Curve')).toBeFocused();
-  await expect(playground.chart('Map')).toContainText(/Broadcast.*Gossip.*up to 31× better/);
+  await expect(playground.chart('Map')).toContainText(/Broadcast.*Gossip.*up to 31× faster/);
   await expect(cellsOf(page)).toHaveAccessibleDescription(
     /Gossip for Sending limit from 20 kB\/s to 500 kB\/s/,
   );
@@ -126,7 +126,7 @@ test('the map exports as SVG and PNG', async ({ playground }) => {
   const svg = await exportAs('SVG image');
   for (const text of [
     /Time until all know by Sending limit and Agents/,
-    /up to 31× better/,
+    /up to 31× faster/,
     /the winner is Gossip/,
   ])
     expect(svg).toMatch(text);

@@ -19,9 +19,8 @@ it.each(sampled(hosted, ({ id }) => id, 4))(
     const document = (await prepareShowcase(catalog, family, id, chooseModule)) ?? expect.unreachable();
     expect(document.example).toBe(example);
     const { runs } = await readHeaders(document);
-    expect(runs.map(({ mark }) => mark)).toEqual(
-      family === 'faults' ? [undefined, 'Better'] : ['Better', undefined],
-    );
+    const lead = expect.stringMatching(/^(Better|Faster|Cheaper)$/);
+    expect(runs.map(({ mark }) => mark)).toEqual(family === 'faults' ? [undefined, lead] : [lead, undefined]);
   },
 );
 

@@ -67,9 +67,11 @@ function formatMean(rows: readonly Row[], metric: string, isBinary: boolean): st
 /** The work that was not served, and then one line per point and design, followed by transitions and scaling laws. */
 export function summarizeStudy(study: Study, rows: readonly Row[], labels: DesignLabels): string {
   const { cells, shares: percentMetrics } = plan(study);
-  // Percentages that are always 0 or 100 get a binomial interval.
-  const binaryMetrics = percentMetrics.filter((name) =>
-    rows.every(({ measures }) => [0, 100].includes(measures[name])),
+  // Percentages that are always 0 or 100 get a binomial interval. A share of lost work is of many pieces in each run.
+  const isShareOfWork = (name: string): boolean =>
+    Boolean(study.leavesOut?.some(({ metric }) => metric === name));
+  const binaryMetrics = percentMetrics.filter(
+    (name) => !isShareOfWork(name) && rows.every(({ measures }) => [0, 100].includes(measures[name])),
   );
   // Run numbers go through all cells for one seed, and then for the next.
   const groups = cells
