@@ -143,7 +143,7 @@ test('a dropped table stays out of the address, and Share holds only the columns
   expect(view.measured?.rows.at(-1)).toEqual([8, 73]);
   expect(JSON.stringify(view)).not.toContain('example.org');
   await page.keyboard.press('Escape');
-  await expect(app.report).toHaveCount(0);
+  await expect(app.report).toBeEmpty();
 
   await app.click('Remove data');
   await expect(page).toHaveURL(/#v2\./);
