@@ -14,7 +14,10 @@ export function readRows<Display>(display: Display): Display {
   const row = {
     id: path,
     label,
-    options: Object.entries(options).map(([value, text]) => ({ label: text, set: { [String(path)]: value } })),
+    options: Object.entries(options).map(([value, text]) => ({
+      label: text,
+      set: { [String(path)]: value },
+    })),
     ...(limit !== undefined && { limit }),
   };
   return replaceField(display, 'alternatives', ['rows', [row]]) as Display;

@@ -30,13 +30,23 @@ export function findExample(id: string): Example {
 }
 
 /** A row that sets several things takes the position of an option as its value. */
-export function changeControl({ display }: PlaygroundDocument, scenario: Scenario, path: string, value: Value): Scenario {
+export function changeControl(
+  { display }: PlaygroundDocument,
+  scenario: Scenario,
+  path: string,
+  value: Value,
+): Scenario {
   const row = findCompoundRow(display, path);
   return row ? withSettings(scenario, row.options[Number(value)].set) : withValue(scenario, path, value);
 }
 
 export const tweak = (document: PlaygroundDocument, path: string, value: Value): PlaygroundDocument =>
-  reviseDocument(catalog, document, changeControl(document, document.scenario, path, value), document.commands);
+  reviseDocument(
+    catalog,
+    document,
+    changeControl(document, document.scenario, path, value),
+    document.commands,
+  );
 
 /** A control's other options, or its slider's values at both ends and after a quarter of the way. */
 export function otherValues({ document }: Example, path: string): Value[] {

@@ -67,9 +67,11 @@ function changesPicture(example: Example, run: RunSpec, path: string): boolean {
   const key = JSON.stringify([scenario, commands, from]);
   const original = originals.get(key) ?? { seen: [], rest: watch(run, view, from) };
   originals.set(key, original);
-  const values = parameter ? (sliderStops?.[path] ?? valuesOf(parameter.param, sliderRanges?.[path])).filter(
-    (one) => one !== parameter.value,
-  ) : otherValues(example, path);
+  const values = parameter
+    ? (sliderStops?.[path] ?? valuesOf(parameter.param, sliderRanges?.[path])).filter(
+        (one) => one !== parameter.value,
+      )
+    : otherValues(example, path);
   return values.some((value) => {
     const changed: RunSpec = isLive
       ? { scenario, commands: [...commands, { time: late, do: 'set', path, value }] }
