@@ -1,8 +1,8 @@
 import { expect, it } from 'vitest';
-import { withCosts } from '../../src/analysis/studies/scaling/costCurves.ts';
 import type { ScalingSettings } from '../../src/content/schema/document.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { meanAt, simulatedCurves } from '../../src/findings/curves/reading.ts';
+import { setUpSecondChart } from '../../src/findings/points/secondChart.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { trialRunnerFor } from '../../src/node/generate/exampleLists.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
@@ -30,26 +30,27 @@ it.each([
   },
 );
 
-it('reads a latency in the second chart as late, and keeps the throughput above it', async () => {
-  const { document: example } = findExample('how-far');
-  const cost = 'environment.sojourn';
-  const document = { ...example, pinned: [], view: { ...example.view, scaling: { cost } } };
-  const setup = await runnerFor(document).setUp(document);
-  const [study] = scalingStudies(setup, [1]);
-  const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
-  expect(withCosts(curve, cost)[0].cost / MEAN).toBeCloseTo(1, 1);
-  expect(meanAt(curve, 1)).toBeCloseTo(10, 0);
+it.each([
+  ['a closed loop', {}],
+  ['open arrivals, whose capacity is searched for', { arrivals: 'poisson', rate: 5 }],
+])('reads a latency in the second chart as in the first, for %s', async (_, values) => {
+  const change = ({ environment }: Scenario) => ({ environment: { ...environment, ...values } });
+  const first = await measureWith(change, { measure: 'latency' }, 3);
+  expect(first).toBeGreaterThan(0.1);
+  expect(await measureWith(change, { cost: 'environment.sojourn' }, 3, 'second')).toBe(first);
 });
 
 async function measureWith(
   change: (scenario: Scenario) => Partial<Scenario>,
   scaling: ScalingSettings,
   agents: number,
+  chart = 'first',
 ): Promise<number | undefined> {
   const { document: example } = findExample('how-far');
   const scenario = { ...example.scenario, ...change(example.scenario) };
   const document = { ...example, scenario, pinned: [], view: { ...example.view, scaling } };
-  const setup = await runnerFor(document).setUp(document);
+  const first = await runnerFor(document).setUp(document);
+  const setup = chart === 'first' ? first : setUpSecondChart(first)!;
   const [study] = scalingStudies(setup, [agents]);
   const [curve] = simulatedCurves(setup, [await trialRunnerFor(document).measure(study)]);
   return meanAt(curve, agents);
@@ -85,13 +86,11 @@ it.each<[string, ScalingSettings]>([
   const faults = [{ id: 'slow', law: 'once', lastsSeconds: 0, who: 'named', named: '0', times: 2 }];
   const pinned = [{ ...example.pinned[0], own: ['faults'], scenario: { ...example.scenario, faults } }];
   const document = { ...example, pinned, view: { ...example.view, scaling } };
-  const setup = await runnerFor(document).setUp(document);
+  const first = await runnerFor(document).setUp(document);
+  const setup = setUpSecondChart(first) ?? first;
   const runner = trialRunnerFor(document);
   const results = await Promise.all(scalingStudies(setup, [1]).map((study) => runner.measure(study)));
-  const [healthy, slow] = simulatedCurves(setup, results).map((curve) =>
-    scaling.cost ? withCosts(curve, scaling.cost)[0].cost : meanAt(curve, 1)!,
-  );
+  const [healthy, slow] = simulatedCurves(setup, results).map((curve) => meanAt(curve, 1)!);
   expect(setup.variants[1].measure.until).toBeTypeOf(typeof setup.variants[0].measure.until);
-  // In the second chart, both are the mean over the same first 20 s, which is about half of that time.
-  expect(slow / healthy).toBeCloseTo(scaling.cost ? 1 : 2, 0);
+  expect(slow / healthy).toBeCloseTo(2, 0);
 });

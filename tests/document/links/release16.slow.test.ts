@@ -12,6 +12,22 @@ import { meaningOf, openRelease } from './releases.ts';
 const { file, pathTo, readText, readJson } = openRelease('0.16');
 const documents = readJson('documents');
 
+/** By run, the values that differ since revision 8: latency leaves out failed requests, and overdue ones are missed. */
+const REVISED: Record<string, Record<string, number>[]> = {
+  'scheduled-faults': [
+    { 'environment.availability': 98.0742779 },
+    { 'environment.availability': 91.2378303 },
+  ],
+  'failing-service': [
+    {
+      'environment.availability': 43.1244153,
+      'environment.p50': 1.3012054,
+      'environment.sojourn': 1.4822613,
+    },
+    { 'environment.availability': 98.6729858 },
+  ],
+};
+
 describe.each(Object.keys(documents))('a link and a file of %s', (name) => {
   const { link, file: saved, seconds, values } = documents[name];
 
@@ -21,7 +37,7 @@ describe.each(Object.keys(documents))('a link and a file of %s', (name) => {
       const results = [outcome, ...(outcome.pinned ?? [])].map(({ measures }) => measures);
       expect(results).toHaveLength(values.length);
       for (const [i, measures] of results.entries())
-        for (const [metric, value] of Object.entries<number>(values[i]))
+        for (const [metric, value] of Object.entries<number>({ ...values[i], ...REVISED[name]?.[i] }))
           expect(measures[metric], metric).toBeCloseTo(value, 6);
     }
     expect([...loadJson(saved).notices, ...loadLink(link).notices].join()).not.toMatch(/ignored/i);
@@ -55,13 +71,22 @@ const homework = ['homework.lesson', 'homework.student.lesson'].map(
 const builtIn = builtInLessons.map(({ lesson }) => lesson);
 
 it.each([
-  { gradebook: 'homework', row: 0, lessons: homework },
+  // This student met a goal on latency by turning requests away.
+  {
+    gradebook: 'homework',
+    row: 0,
+    lessons: homework,
+    revised: { 'Step 1 result': 'Not verified', 'Solved unaided (of 1)': '0' },
+  },
   { gradebook: 'homework', row: 1, lessons: homework },
   { gradebook: 'find-the-cause', row: 0, lessons: builtIn },
   { gradebook: 'find-the-cause', row: 1, lessons: builtIn },
   { gradebook: 'microservices', row: 0, lessons: builtIn },
-])('result $row of $gradebook earns the same marks', async ({ gradebook, row, lessons }) => {
+])('result $row of $gradebook earns the same marks', async ({ gradebook, row, lessons, revised }) => {
   // Graded without the other student's file, a second start gets another remark.
   const { Remarks: _remarks, ...marks } = csvParse(readText(`${gradebook}.gradebook.csv`))[row];
-  expect(await gradeResult(marks.File, JSON.parse(readText(marks.File)), lessons)).toMatchObject(marks);
+  expect(await gradeResult(marks.File, JSON.parse(readText(marks.File)), lessons)).toMatchObject({
+    ...marks,
+    ...revised,
+  });
 });

@@ -52,6 +52,12 @@ const setUp = (document: PlaygroundDocument) =>
 /** The curve measures the shortened runs on screen, or the experiment that the environment declares. */
 const MEASURED_OTHERWISE = ['liars', 'save', 'analysts'];
 
+/** Since revision 8, these results differ from the recorded ones, because their overdue requests count as missed. */
+const WITH_OVERDUE: Record<string, number[]> = {
+  'why-fall': [89.45, 24.5, 91.88],
+  'turn-away': [4.149, 55.88, 17.4],
+};
+
 it('lists every question’s id for routing', () => {
   expect(questionIds).toEqual(questions.map(({ id }) => id));
   expect(Object.keys(recorded)).toEqual(questionIds);
@@ -115,7 +121,7 @@ describe.each(questions)('$id', (question) => {
     expect(setup.variants.filter(({ along }) => along.fixed)).toEqual([]);
     if (MEASURED_OTHERWISE.includes(id)) return;
     const results = scalingStudies(setup, [at]).map((study) => computeSamples({ ...study, seeds: 1 }, 1)[0]);
-    expect(results.map(({ outcomes }) => outcomes[0])).toEqual(Object.values(firstSeed));
+    expect(results.map(({ outcomes }) => outcomes[0])).toEqual(WITH_OVERDUE[id] ?? Object.values(firstSeed));
   });
 });
 

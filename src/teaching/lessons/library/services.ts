@@ -161,7 +161,7 @@ export const services: BuiltInLesson = {
           solution: { set: { 'architecture.capacity': 3, 'architecture.retries': 2 } },
         },
         notes:
-          'A queue capacity of 3 with two retries solves it; a capacity of 1 refuses too much and 8 is too slow. Turning retries off or setting a 10% retry budget ends the storm but misses the goals.',
+          'A queue capacity of 3 with two retries solves it; a capacity of 1 refuses too much and 8 is too slow. Turning retries off or setting a 10% retry budget ends the storm but misses the goal for availability.',
       },
     ],
     takeaway:

@@ -60,7 +60,7 @@ function waitForSteadyState(values: Values, scenario: Scenario): Partial<Scaling
  * In a closed loop, the measured throughput. With open arrivals, a search for the highest request rate that
  * still meets the latency limit.
  */
-function throughputMeasure(values: Values, scenario: Scenario): ScalingMeasure {
+function throughputMeasure(values: Values): ScalingMeasure {
   const { arrivals, deadlineSeconds } = values;
   const work = workOf(values);
   const common = {
@@ -72,8 +72,7 @@ function throughputMeasure(values: Values, scenario: Scenario): ScalingMeasure {
   } as const;
   if (arrivals === 'closed') {
     const help = 'Requests served per second for a fixed number of users.';
-    const isSteady = !hasTimedEvents(values, scenario);
-    return { ...common, label: 'Throughput', help, until: closedRunSeconds(values), isSteady };
+    return { ...common, label: 'Throughput', help, until: closedRunSeconds(values) };
   }
   // The default limit is rounded to milliseconds, because it appears in the help text.
   const latencyLimit = deadlineSeconds || Math.round(1000 * LIMIT_FACTOR * work) / 1000;
@@ -100,8 +99,8 @@ function throughputMeasure(values: Values, scenario: Scenario): ScalingMeasure {
 }
 
 /** The same search per machine, which shows what a larger pool gains. */
-const perMachineMeasure = (values: Values, scenario: Scenario): ScalingMeasure => ({
-  ...throughputMeasure(values, scenario),
+const perMachineMeasure = (values: Values): ScalingMeasure => ({
+  ...throughputMeasure(values),
   id: 'throughput-per-machine',
   label: 'Capacity per machine',
   isPerAgent: true,
@@ -194,8 +193,8 @@ export function requestScaling(values: Values, scenario: Scenario): Scaling {
     ],
     measures: [
       ...(isOpen && values.spikeFactor > 1 ? [recoveryMeasure(values, scenario)] : []),
-      throughputMeasure(values, scenario),
-      ...(isOpen ? [perMachineMeasure(values, scenario)] : []),
+      throughputMeasure(values),
+      ...(isOpen ? [perMachineMeasure(values)] : []),
       { id: 'p99', label: 'p99 latency', help, metric: 'environment.p99', ...latency },
       { id: 'latency', label: 'Mean latency', help, metric: 'environment.sojourn', ...latency },
     ],
