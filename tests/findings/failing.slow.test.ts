@@ -5,7 +5,6 @@ import { betterOf, comparedIn } from '../../src/analysis/studies/scaling/experim
 import { plainText } from '../../src/content/examples/finding.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../src/content/schema/document.ts';
-import { reviseDocument } from '../../src/document/revise.ts';
 import type { Scenario } from '../../src/engine/contract/scenario.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
 import { deriveSamples, rulesOf, simulatedCurves, withLaw } from '../../src/findings/curves/reading.ts';
@@ -17,7 +16,7 @@ import { findRemedies } from '../../src/findings/why/remedies.ts';
 import type { Trial } from '../../src/findings/why/trials.ts';
 import { wordFinding } from '../../src/findings/words.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { catalog, findExample, tweak } from '../app/playground/tweaks.ts';
+import { findExample, tweak } from '../app/playground/tweaks.ts';
 import { sampledById } from '../helpers/sample.ts';
 import { readHeaders } from './compare/headers.ts';
 import { openList } from './compare/lists.ts';

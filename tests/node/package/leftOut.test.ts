@@ -97,7 +97,7 @@ describe('a study', () => {
     const rows = whole.rows.map((row) => ({ ...row, measures: { [DELAY]: row.measures[DELAY] } }));
     new TableWriter(file('old.csv'), header, rows).close();
     const resumed = await study({ ...options, out: file('old.csv') });
-    expect(resumed.rows.map(({ measures }) => Object.keys(measures))).toEqual(Array(15).fill([DELAY]));
+    expect(resumed.rows.map(({ measures }) => Object.keys(measures).join())).toEqual(Array(15).fill(DELAY));
   });
 });
 

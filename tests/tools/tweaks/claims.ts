@@ -26,9 +26,10 @@ function isBeyondNoise(a: readonly number[], b: readonly number[]): boolean {
 }
 
 export function checkFailedRuns({ setup }: ScalingTab, curve: SimulatedCurve): string[] {
+  const fewest = Math.min(...curve.samples.flatMap(({ means }) => means[FAILED_RUNS] ?? []));
   const unsound = curve.samples.filter(
     ({ outcomes, means }) =>
-      outcomes.includes(null) || (setup.measure.metric !== FAILED_RUNS && means[FAILED_RUNS] > 10),
+      outcomes.includes(null) || (setup.measure.metric !== FAILED_RUNS && means[FAILED_RUNS] > fewest + 10),
   );
   const used = unsound.filter(({ at }) => curve.points.some(({ n }) => n === at));
   const isUnsaid = unsound.length > 0 && describeMissing(setup, curve, false) === '';

@@ -59,12 +59,10 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
   it('says only that runs fail where they do, and the sweep would object to more', async () => {
     const tab = await open(tweakNamed('workflow-patterns environment.failureRate=0.46'));
     const [curve] = tab.curves;
-    expect(readSentences(tab, curve)).toMatch(
-      /^At \d+ cop(y|ies), \d+% of runs fail\. No other size gives a result either\.$/,
-    );
-    expect(curve.failing).toHaveLength(7);
+    expect(readSentences(tab, curve)).toMatch(/^At \d+ cop(y|ies), \d+% of runs fail or do not end\.$/);
+    expect(curve.failing).toHaveLength(6);
     const credulous = { ...curve, ...createCurve('', measurementsOf(curve.samples)) };
-    expect(checkFailedRuns(tab, credulous)).toHaveLength(7);
+    expect(checkFailedRuns(tab, credulous)).toHaveLength(6);
   });
 
   it.each(['erasure-coding network.loss=0', 'partition network.meanSeconds=1'])(
