@@ -19,8 +19,9 @@ import {
   isSameParam,
 } from './parameters.ts';
 import { switchPaths } from './switches.ts';
-import { rowLimits } from '../content/schema/rows.ts';
-import { findOptionAt } from './rows.ts';
+import { findRow, findRowSetting, rowLimits, setsOneParameter } from '../content/schema/rows.ts';
+import { findOption, findOptionAt } from './rows.ts';
+import type { DisplaySettings } from '../content/schema/display.ts';
 
 export interface Difference {
   /** A module path, a parameter path, "agents", "seed" or "commands". */
@@ -122,6 +123,23 @@ export function changesBeyondControls(
   if (display?.designs?.includes(scenario.architecture?.id ?? '')) own.push('architecture');
   return scenarioDifferences(catalog, scenario, original.scenario).filter(
     ({ path }) => !own.includes(path) && !findOptionAt(catalog, display, scenario, path),
+  );
+}
+
+/** Joins the differences that come from one row into one, as in "Communication = Hub". */
+export function joinRowDifferences(
+  catalog: Catalog,
+  display: DisplaySettings | undefined,
+  scenario: Scenario,
+  differences: readonly Difference[],
+): Difference[] {
+  const named = differences.map((difference) => {
+    const row = findRowSetting(display, difference.path);
+    const option = row && !setsOneParameter(row) && findOption(catalog, scenario, row);
+    return option ? { path: row.id, text: `${row.label} = ${option.label}` } : difference;
+  });
+  return named.filter(
+    ({ path }, i) => !findRow(display, path) || named.findIndex((one) => one.path === path) === i,
   );
 }
 

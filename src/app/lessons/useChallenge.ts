@@ -3,14 +3,20 @@ import { useStore } from 'zustand';
 import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
 import { type CheckedAttempt, withAttempt } from './store/attempts.ts';
-import { applySolution, type Attempt, attemptOf, type ChallengeResult } from './store/challenge.ts';
+import {
+  applySolution,
+  type Attempt,
+  attemptOf,
+  type ChallengeResult,
+  type Start,
+} from './store/challenge.ts';
 import { applyChanges, type Changes } from './store/changes.ts';
 import { restrictAttempt, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
 import type { StepWork } from './store/progress.ts';
 import type { WorkEvent } from './store/work.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
-import { scenarioDifferences } from '../../document/differences.ts';
+import { joinRowDifferences, scenarioDifferences } from '../../document/differences.ts';
 import { showError } from '../common/store/errors.ts';
 import { type Catalog, isSameValue } from '../../document/parameters.ts';
 import { reviseDocument } from '../../document/revise.ts';
@@ -36,8 +42,9 @@ interface ChallengeRecord {
 }
 
 /** How an attempt differs from the step's own run, such as "20 agents; 2 actions". */
-function describeAttempt(catalog: Catalog, { scenario, actions }: Attempt, start: RunSpec): string {
-  const changes = scenarioDifferences(catalog, scenario, start.scenario).map(({ text }) => text);
+function describeAttempt(catalog: Catalog, { scenario, actions }: Attempt, start: Start): string {
+  const differences = scenarioDifferences(catalog, scenario, start.scenario);
+  const changes = joinRowDifferences(catalog, start.display, scenario, differences).map(({ text }) => text);
   if (actions.length > 0) changes.push(formatCount(actions.length, 'action'));
   return changes.join('; ') || 'No changes';
 }

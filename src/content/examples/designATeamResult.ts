@@ -9,9 +9,9 @@ import type { ExampleAnswer } from './answer.ts';
 import { type DesignPoint, type DesignResult, say, type Wording } from './finding.ts';
 import { doublingFactor, findEnough, lastPoint, sizeOf } from './lines.ts';
 
-/** The last doubling of the team multiplies its output by at least this much, if that keeps up with the size. */
-const KEEPS_UP = 1.8;
-/** Below this factor, the output has stopped growing. */
+/** An added agent adds less if it adds at most this share of what one did on average in a team of half the size. */
+const LESS = 0.8;
+/** If the last doubling of the team multiplies its output by less than this, the output has stopped growing. */
 const STALLS = 1.15;
 /** A team that has stalled is large enough with this share of its final output. */
 const ENOUGH = 0.9;
@@ -20,12 +20,25 @@ const LOSSES = USE_IDS.filter((use) => use !== 'solving');
 
 const pathOf = (use: Use): string => `environment.${metricOf(use)}`;
 
+/** Whether every step of the last doubling adds less. Specialists gain in uneven steps, so one poor step is no trend. */
+function slowsDown(team: DesignResult): boolean {
+  const [half, ...larger] = team.points.slice(
+    Math.max(
+      0,
+      team.points.findLastIndex(({ at }) => at <= lastPoint(team).at / 2),
+    ),
+  );
+  return larger.every(({ at, mean }, i) => {
+    const before = i > 0 ? larger[i - 1] : half;
+    return (mean - before.mean) / (at - before.at) <= (LESS * half.mean) / half.at;
+  });
+}
+
 function wordGrowth(team: DesignResult): Wording {
   const { peak } = team.shape;
   if (peak !== undefined) return say`The team solves most with about ${sizeOf(peak)}.`;
-  const factor = doublingFactor(team);
-  if (factor >= KEEPS_UP) return say`More agents keep solving more.`;
-  if (factor >= STALLS) return say`More agents add less and less.`;
+  if (doublingFactor(team) >= STALLS)
+    return slowsDown(team) ? say`More agents add less and less.` : say`More agents keep solving more.`;
   const enough = findEnough(team, (mean) => mean >= ENOUGH * lastPoint(team).mean) ?? lastPoint(team).at;
   return say`Beyond about ${sizeOf(enough)}, more add little.`;
 }

@@ -27,6 +27,10 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
   const chosen = ['Specialists', 'Gossip', 'Keep score', 'Cheap'];
   await expect(pressedIn(page)).toHaveText(chosen);
   await expect(headlineOf(page)).toContainText('More agents keep solving more');
+  await playground.click('Nobody');
+  await expect(page.getByText('1 warning')).toHaveCount(0);
+  await playground.click('Undo');
+  await expect(pressedIn(page)).toHaveText(chosen);
   await page.reload();
   await expect(pressedIn(page)).toHaveText(chosen);
   await expect(playground.title).toHaveText('Design a team');
@@ -44,7 +48,7 @@ test('a phone shows one row at a time', { tag: '@all' }, async ({ playground, pa
 
 test('Build opens a pasted Mermaid chart, and refuses other text', async ({ lab, page }) => {
   await lab.open('build');
-  await page.getByRole('button', { name: 'paste a Mermaid chart' }).click();
+  await page.getByRole('button', { name: 'Paste a Mermaid chart' }).click();
   const field = page.getByRole('textbox', { name: 'Mermaid chart' });
   const open = page.getByRole('dialog').getByRole('button', { name: 'Open', exact: true });
   await field.fill('Plan, then write');

@@ -68,10 +68,13 @@ it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline', asy
   };
   const best = Math.max(...setup.axis.values.map(output));
   const claims: [RegExp, (size: number) => boolean][] = [
-    [/^More agents keep solving more\.$/, () => output(64) >= 1.8 * output(32) && output(64) === best],
+    [/^More agents keep solving more\.$/, () => output(64) >= 1.15 * output(32) && output(64) === best],
     [
       /^More agents add less and less\.$/,
-      () => output(64) > output(32) && output(64) - output(32) < output(32) && output(64) > 0.9 * best,
+      () =>
+        output(64) > output(32) &&
+        Math.max(output(48) - output(32), output(64) - output(48)) < output(32) / 2 &&
+        output(64) > 0.9 * best,
     ],
     [/^Beyond about (\d+) agents, more add little\.$/, (size) => best < 1.2 * output(size) && size < 64],
     [/^The team solves most with about (\d+) agents\.$/, (size) => output(size) === best && size < 64],

@@ -12,6 +12,7 @@ import {
   type PlacedWarning,
   placeWarning,
 } from './store/warningPlaces.ts';
+import { findOptionAt } from '../../../document/rows.ts';
 
 /** The engine's warnings about the settings at the playhead. A live change can end one, or cause one. */
 export function useWarnings(): PlacedWarning[] {
@@ -40,8 +41,11 @@ export function useWarnings(): PlacedWarning[] {
   const ofRivals = document.pinned.map(({ linked }, i) =>
     linked ? runs[i + 1]?.session?.warnings : undefined,
   );
-  const active = nameFaultWarnings([warnings, ...ofRivals], labels).filter((warning) =>
-    needsAttention(catalog, settings, warning, isExplained),
+  // A network that a row offers is meant as it is, even if it has no links.
+  const isMeant = findOptionAt(catalog, document.display, settings, 'topology') !== undefined;
+  const active = nameFaultWarnings([warnings, ...ofRivals], labels).filter(
+    (warning) =>
+      !(isMeant && warning.owner === 'topology') && needsAttention(catalog, settings, warning, isExplained),
   );
   return [...active, ...cautions]
     .filter(({ text }, index, all) => all.findIndex((other) => other.text === text) === index)

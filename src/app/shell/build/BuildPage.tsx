@@ -54,11 +54,10 @@ export function BuildPage(): ReactNode {
           hash={exampleLink(WORKFLOW_EXAMPLE)}
           picture={WORKFLOW_EXAMPLE}
         >
-          Give each step a model, and see where the strong one pays. Start from ours, or{' '}
+          Give each step a model, and see where the strong one pays.
           <button type="button" className="link" onClick={() => setPasting(true)}>
-            paste a Mermaid chart
+            Paste a Mermaid chart
           </button>
-          .
         </Start>
         <Start title="How many agents should I run?" hash={yourSystem} picture="your-system">
           Describe the steps and limits of your system, and see where agents would wait and what to fix first.
