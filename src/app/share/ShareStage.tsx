@@ -32,7 +32,7 @@ export function ShareStage({ capture }: CaptureProps): ReactNode {
       )}
       {measured && (
         <p className="share-warning">
-          The link and the files hold your data from {measured.name}: the columns{' '}
+          The link and the HTML file hold your data from {measured.name}: the columns{' '}
           {new Intl.ListFormat('en-GB').format(measured.columns.map((name) => `“${name}”`))}, and no others.
         </p>
       )}
