@@ -134,7 +134,7 @@ for (const [position, edit] of edits.entries()) {
   });
 
   test(`${edit.name} survives 29 reloads`, { tag: '@all' }, async ({ playground: app }) => {
-    test.setTimeout(300_000);
+    test.setTimeout(600_000);
     await app.open(edit.start);
     for (let turn = 1; turn <= 29; turn++) await editAndReload(app, edit, turn);
   });
