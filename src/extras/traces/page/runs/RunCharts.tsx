@@ -3,6 +3,7 @@ import { showTrace, type TraceSource } from '../store/library.ts';
 import type { GroupReport, GroupSummary, Resource } from '../../groups/report.ts';
 import type { Run } from '../../groups/runs.ts';
 import type { ChartAxis } from '../../../../app/views/charts/draw/types.ts';
+import type { Colour } from '../../../../app/views/drawing/draw/palette.ts';
 import { Chart } from '../../../../app/views/charts/Chart.tsx';
 import type { FigureProps } from '../../../../app/views/figure/FigureFrame.tsx';
 import { ViewTabs } from '../../../../app/common/controls/ViewTabs.tsx';
@@ -24,11 +25,11 @@ interface RunChartProps extends FigureProps {
   groups: readonly GroupSummary[];
 }
 
-/** The resources that every group records, with the best measure of cost first. */
+/** The resources that every group records, with the best measure of cost first. A group whose runs all broke off has none. */
 function knownResources(groups: readonly GroupSummary[]): Resource[] {
-  return (['dollars', 'tokens', 'seconds'] as const).filter((measure) =>
-    groups.every((group) => group[measure]),
-  );
+  const resources = ['dollars', 'tokens', 'seconds'] as const;
+  const measured = groups.filter((group) => resources.some((measure) => group[measure]));
+  return resources.filter((measure) => measured.length > 0 && measured.every((group) => group[measure]));
 }
 
 function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNode {
@@ -53,13 +54,13 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
           ? { label: 'Success', unit: '%', domain: [0, 100] }
           : { label: scoreDirection === 'lower' ? 'Mean score (lower is better)' : 'Mean score' }
       }
-      series={groups.map(({ name, score }, index) => ({
+      series={groups.map(({ name, score, [measure]: spread }, index) => ({
         label: name,
         mark: 'points',
         x: [means[index]],
-        y: [toY(score?.mean)],
-        low: [toY(score?.low)],
-        high: [toY(score?.high)],
+        y: [toY(spread && score?.mean)],
+        low: [toY(spread && score?.low)],
+        high: [toY(spread && score?.high)],
         pointLabels: [name],
       }))}
     />
@@ -82,17 +83,18 @@ function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): R
   }));
   // Among its group's points, a run that broke off would pass for a fast and cheap one.
   const crashed = plotted.flatMap(({ runs }) => runs.filter(({ row }) => row.failed));
-  const sets = [
+  const sets: { name: string; runs: Run[]; colour?: Colour }[] = [
     ...plotted.map(({ name, runs }) => ({ name, runs: runs.filter(({ row }) => !row.failed) })),
-    ...(crashed.length > 0 ? [{ name: 'Ended in an error', runs: crashed }] : []),
+    ...(crashed.length > 0 ? [{ name: 'Ended in an error', runs: crashed, colour: 'muted' as const }] : []),
   ];
   return (
     <Chart
       toolbarTarget={toolbarTarget}
       x={{ ...(xResource ? AXES[xResource] : { label: 'Model calls per run' }), include: [0] }}
       y={yResource ? AXES[yResource] : { label: 'Tool calls per run' }}
-      series={sets.map(({ name, runs }) => ({
+      series={sets.map(({ name, runs, colour }) => ({
         label: name,
+        colour,
         mark: 'points',
         x: runs.map((run) => readX(run) ?? 0),
         y: runs.map((run) => readY(run) ?? 0),
