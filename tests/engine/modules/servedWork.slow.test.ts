@@ -69,6 +69,11 @@ describe('a service', () => {
     });
   });
 
+  it('has not served in full a request that it answers without an optional service', () => {
+    const values = measure(service({ rate: 2, optional: 1 }, { id: 'microservices', failing: 1 }), 50);
+    expect(values).toMatchObject({ 'environment.availability': 100, 'environment.unserved': 100 });
+  });
+
   it('misses the requests of a server that hangs', () => {
     const values = measure({ ...service(), faults: forGood('hang', 10) }, 300);
     expectNear(values['environment.missed'], 32, 2);

@@ -162,13 +162,13 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     id: 'unserved',
     label: 'Not served',
     unit: '%',
-    help: 'Percentage of requests that failed, are overdue or have piled up. Latency and cost per request leave them out.',
+    help: 'Percentage of requests that failed, are overdue or have piled up, or were answered without an optional service.',
     better: 'less',
     sinceStartOnly: true,
     read: (state, host, values) =>
       unservedPercent({
-        served: state.succeeded,
-        failed: state.answered - state.succeeded + state.refused,
+        served: state.succeeded - state.degraded,
+        failed: state.answered - state.succeeded + state.degraded + state.refused,
         overdue: countOverdue(state, host, values),
       }),
   },
