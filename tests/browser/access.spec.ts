@@ -132,8 +132,8 @@ test('a screen reader hears the unit of a workflow node’s field', { tag: '@all
   playground,
   page,
 }) => {
-  await playground.openExample('workflow-patterns');
-  await playground.click('Edit nodes');
+  await playground.openExample('strong-model');
+  await page.getByRole('button', { name: 'Planner', exact: true }).click();
   const field = page.getByRole('textbox', { name: 'Failure rate', exact: true });
   await expect(field).toHaveAccessibleDescription('%');
 });

@@ -62,7 +62,7 @@ const editors = [
   ['scale-free-gossip', 'Edit network'],
   ['q-learning', 'Edit map'],
   ['prisoners-dilemma', 'Edit matrix'],
-  ['workflow-patterns', 'Edit nodes'],
+  ['strong-model', 'Reviewer'],
   ['partition', 'Schedule'],
 ];
 

@@ -1,4 +1,4 @@
-import { formatMoney, formatNumber } from '../../engine/contract/format.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
 import { defineExamples } from './define.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
@@ -50,6 +50,8 @@ const environment = {
   outputPrice: 5,
   strongTime: 2,
   correlation: 0.5,
+  // Both designs then show the same task at the same time.
+  periodSeconds: 70,
 };
 
 const costOf = ({ now }: DesignResult): number => now.metric(COST);
@@ -87,7 +89,7 @@ function explainRoles({ designs: [workers, reviewer] }: Finding): Evidence {
   const share = ({ now }: DesignResult, metric: string): string =>
     `${formatNumber(Math.round(now.metric(metric)))}%`;
   return {
-    phrase: say`With ${named(workers, 'strong workers')}, the cheap reviewer lets a wrong result through in ${share(workers, UNNOTICED)} of runs. A ${named(reviewer, 'strong reviewer')} does so in ${share(reviewer, UNNOTICED)}, but runs out of retries in ${share(reviewer, OUT_OF_RETRIES)}. A success costs ${formatMoney(costOf(workers))} and ${formatMoney(costOf(reviewer))}.`,
+    phrase: say`With ${named(workers, 'strong workers')}, the cheap reviewer lets a wrong result through in ${share(workers, UNNOTICED)} of runs. A ${named(reviewer, 'strong reviewer')} does so in ${share(reviewer, UNNOTICED)}, but runs out of retries in ${share(reviewer, OUT_OF_RETRIES)}.`,
     metric: OUT_OF_RETRIES,
   };
 }
@@ -115,7 +117,7 @@ export const strongModelExamples = defineExamples([
       'environment.strongPrice': [2, 5, 10, 20],
     },
     slidersReplayFrom: 0,
-    stillAt: 1000,
+    stillAt: 1644,
     scenario: { agents: 8, environment: { ...environment, strongFor: 'workers' } },
     label: 'Strong workers',
     pinned: {
@@ -127,9 +129,10 @@ export const strongModelExamples = defineExamples([
       charts: ['environment.success'],
       controls: ['agents', VARIATION, 'environment.strongPrice'],
       window: 0,
-      pace: 10,
-      duration: 3000,
-      start: 1000,
+      pace: 12,
+      duration: 4900,
+      // A run in which the strong reviewer sends parts back.
+      start: 1615,
     },
   },
 ]);

@@ -61,6 +61,8 @@ export interface Facts {
   /** The design that the visitor has clicked. The headline compares it with the best of the others instead. */
   selected?: Design;
   cost?: MetricLabel;
+  /** The measure is one of several that the page plots, so a lone design's headline begins by naming it and its value. */
+  hasOthersBeside?: boolean;
   /** The number of tasks after which the measure ends a run, if it does. */
   taskLimit?: number;
   /** A violation is a model that diverges. */

@@ -122,6 +122,13 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
   return areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
 }
 
+/** "With 8 copies, success is 78%." */
+function wordLoneResult({ designs, topic, at, hasOthersBeside }: Facts): Wording | undefined {
+  const result = hasOthersBeside && designs.length === 1 ? meanAt(designs[0], at) : undefined;
+  if (result === undefined) return undefined;
+  return say`${wordPlace(topic, at)}, ${nameMeasure(topic)} is ${(topic.formatRoughly ?? topic.format)(result, [result])}.`;
+}
+
 type Sentences = readonly (Wording | false | undefined)[];
 
 const dropEmpty = (sentences: Sentences): Wording[] =>
@@ -158,7 +165,7 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
   const before = dropEmpty([
     wordIgnoredLies(facts) ?? wordUnranked(facts),
-    failure ?? figures,
+    failure ?? figures ?? wordLoneResult(facts),
     idleAxis,
     isStated && wordContest(facts, contest, idleAxis !== undefined),
   ]);

@@ -244,6 +244,7 @@ export function readFacts(setup: ScalingSetup, curves: readonly SimulatedCurve[]
     selected,
     sparedSizes: listSparedSizes(setup, sizes),
     cost: costAxisOf(variants[0]),
+    hasOthersBeside: setup.measure.beside !== undefined,
     taskLimit: Number(setup.measure.set?.['environment.limit'] ?? 0),
     isLearning: Boolean(variants[0].scenario.learner),
     caveat: (curves.length === 1 ? findCaveat(setup, curves[0], at) : undefined) ?? noteReplacedStaff(setup),

@@ -8,18 +8,18 @@ test('a workflow’s node is selected in the picture, edited and undone', async 
   await expect(picture).toHaveAccessibleName(/Worker, 6 copies/);
   await keysOf(picture).focus();
   for (const key of ['ArrowRight', 'ArrowRight', 'Enter']) await page.keyboard.press(key);
-  await expect(field('Copies')).toHaveValue('width');
+  await expect(field('Number of copies')).toHaveValue('width');
 
-  await field('Copies').fill('0');
+  await field('Number of copies').fill('0');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('alert').filter({ hasText: 'from 1 to 1000' })).toBeAttached();
-  await field('Copies').fill('3');
+  await field('Number of copies').fill('3');
   await page.keyboard.press('Enter');
   await expect(picture).toHaveAccessibleName(/Worker, 3 copies/);
-  await expect(field('Copies')).toBeFocused();
+  await expect(field('Number of copies')).toBeFocused();
 
   await playground.click('Undo');
-  await expect(field('Copies')).toHaveValue('width');
+  await expect(field('Number of copies')).toHaveValue('width');
   await expect(playground.button('Undo')).toBeDisabled();
 });
 
@@ -29,7 +29,7 @@ test('a flowchart’s guesses change with one click each', { tag: '@all' }, asyn
   await dropFile(page, 'flow.mmd', 'flowchart LR\nTriage --> Billing & Repair --> Reply([Reply])');
   await expect(playground.report).toContainText('take one arrow, not all: Triage.');
   await expect(picture).toHaveAccessibleName(/Leads to Billing \(50%, assumed\).*Stands for no work/);
-  await playground.click('Edit nodes');
+  await page.getByRole('button', { name: 'Triage', exact: true }).click();
   const all = page.getByRole('group', { name: /^Arrows taken/ }).getByRole('button', { name: 'All' });
   await all.click();
   await expect(picture).toHaveAccessibleName(/Leads to Billing, Repair\./);
@@ -44,16 +44,42 @@ test('a flowchart’s totals are assumed until its nodes are confirmed', { tag: 
   playground,
   page,
 }) => {
-  const radio = (name: string) => page.getByRole('radio', { name, exact: true });
   const warning = page.getByRole('note').filter({ hasText: 'The totals are assumed' });
   await playground.open();
   await dropFile(page, 'flow.mmd', 'flowchart LR\nPlanner --> app-tester --> Reviewer');
   await expect(warning).toBeVisible();
-  await radio('Planner: Model call (assumed)').click();
-  await expect(radio('Planner: Model call')).toBeChecked();
-  await radio('All nodes: Model call').click();
-  await expect(radio('app-tester: Model call')).toBeChecked();
+  await playground.picker('app-tester: Model (assumed)').selectOption('Cheap');
+  await expect(playground.picker('app-tester: Model')).toHaveValue('Cheap');
+  await page.getByRole('button', { name: 'Confirm models and tools' }).click();
   await expect(warning).toBeHidden();
   await playground.click('Undo');
-  await expect(radio('app-tester: Tool (assumed)')).toBeChecked();
+  await playground.click('Undo');
+  await expect(playground.picker('app-tester: Model (assumed)')).toHaveValue('Tool');
+});
+
+test('a pasted team gets its success from the table of roles', async ({ playground, page }) => {
+  const dots = (name: string) => playground.chart(`${name} against Width`).getByRole('img').first();
+  async function type(name: string, text: string): Promise<void> {
+    await page.getByRole('textbox', { name }).fill(text);
+    await page.keyboard.press('Tab');
+  }
+  await playground.open();
+  await dropFile(page, 'team.mmd', 'flowchart LR\nPlanner --> W[Worker ×N] --> Reviewer');
+  await type('Planner: Accuracy, cheap', '90');
+  await playground.picker('Worker ×N: Copies (assumed)').selectOption('Divide one job');
+  await type('Worker ×N: Accuracy, cheap', '60');
+  await playground.picker('Reviewer: Rate').selectOption('Catches');
+  await type('Reviewer: Catches, cheap', '80');
+  await expect(page.getByText('It checks once False rejections has a value too.')).toBeVisible();
+  await type('Reviewer: False rejections, cheap', '10');
+
+  // The exact value is 80.2%.
+  await expect(page.getByText(/success is (79|80|81|82)%/).first()).toBeVisible();
+  for (const name of ['Success', 'Cost per success', 'Time per run']) await expect(dots(name)).toBeVisible();
+  await expect(page.getByText('One agent', { exact: true })).toHaveCount(3);
+  await expect(page.getByText(/^Assumes that parts fail independently/)).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeVisible();
+
+  await playground.click('Undo');
+  await expect(page.getByRole('textbox', { name: 'Reviewer: Accuracy, cheap' })).toHaveValue('');
 });

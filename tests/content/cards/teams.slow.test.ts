@@ -216,3 +216,33 @@ it.each<[string, RegExp]>([
 ])('“Why?” on %s gives the figures of its cause', async (id, cause) => {
   expect(await explainCard(id)).toMatch(cause);
 });
+
+describe('strong-model', () => {
+  const COST = 'environment.cost-per-success';
+
+  it('names the role that wins, and what it costs', async () => {
+    expectClaims(await listHeadlines('strong-model'), [
+      [/^The reviewer does/, ({ mean }) => mean(1) > mean(0)],
+      [/^The workers do/, ({ mean }) => mean(0) > mean(1)],
+      [/about the same success/, ({ mean }) => Math.abs(mean(0) - mean(1)) < 6],
+      [
+        /keep failing/,
+        ({ metric }) => metric(1, 'environment.still-rejected') > metric(1, 'environment.unnoticed'),
+      ],
+      [/also costs less|reviewer costs less/, ({ metric }) => metric(1, COST) < metric(0, COST)],
+      [/With (\d+) parts or more/, ({ mean }, n) => mean(1, n) > mean(0, n) && mean(1, 32) > mean(0, 32)],
+    ]);
+  });
+
+  it('has one agent at its accuracy, for the price of one strong call per success', async () => {
+    const { setup, shipped } = await openCard('strong-model');
+    const results = yardstickStudies(setup).map((study) => shipped.read(study));
+    const [success, cost, time] = [undefined, COST, 'environment.seconds'].map(
+      (metric) => (readYardstick(setup, results, metric)[0] as { y: number[] }).y[0],
+    );
+    expect(Math.abs(success - 70)).toBeLessThan(2.5);
+    // 22,000 tokens at $5 and 8,000 at $25 a million.
+    expect(cost).toBeCloseTo(31 / success, 2);
+    expect(time).toBeCloseTo(164);
+  });
+});

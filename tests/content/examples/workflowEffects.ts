@@ -15,6 +15,13 @@ export const workflowEffects: Record<string, (read: ReadMetric) => void> = {
     expect(gain('environment.time-slowest', 6, 32)).toBeGreaterThan(0.8 * gain(TIME, 6, 32));
     expect(gain(TOKENS, 6, 32) / 26).toBe(gain(TOKENS, 1, 6) / 5);
   },
+  'strong-model'(read) {
+    const lead = (set: Record<string, number>): number =>
+      read('environment.success', { pinned: 'Strong reviewer', set }) - read('environment.success', { set });
+    expect(lead({ agents: 32 })).toBeGreaterThan(0);
+    expect(lead({ agents: 1 })).toBeLessThan(0);
+    expect(lead({ 'environment.correlation': 0.75 })).toBeLessThan(lead({}));
+  },
   'rate-limit'(read) {
     const reject = { pinned: 'Reject' };
     expect(read(TIME, { set: { agents: 16 } }) - read(TIME)).toBeCloseTo(2);

@@ -1,16 +1,18 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
+import { isRatedWorkflow } from '../../../document/customWorkflow.ts';
 import type { Scores } from '../../../findings/scores.ts';
 import { useController, usePlayground } from '../context.ts';
 import { scoreStoreOf, type ShownScores } from './store/shownScores.ts';
 
 export const MEASURING = 'measuring';
 
-/** The results in the headers of compared runs. Undefined while those show live figures, as a lone run's does. */
+/** The results in the headers of compared runs. Undefined while those show live figures, as most lone runs' do. */
 export function useScores(): ShownScores | undefined {
-  const { pinned, view } = usePlayground('document');
-  const isCompared = pinned.length > 0 && view.main === 'compare';
-  return useStore(scoreStoreOf(useController()), (shown) => (isCompared ? shown : undefined));
+  const { scenario, pinned, view } = usePlayground('document');
+  // A lone workflow's few runs so far would seem to contradict its curve.
+  const isScored = pinned.length > 0 ? view.main === 'compare' : isRatedWorkflow(scenario);
+  return useStore(scoreStoreOf(useController()), (shown) => (isScored ? shown : undefined));
 }
 
 /** Gives the headers their scores. While new ones are measured, they keep the last of as many runs. */

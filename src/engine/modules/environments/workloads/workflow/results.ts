@@ -4,15 +4,15 @@
  */
 import type { Check, Rate, Work } from '../../../../contract/workflow.ts';
 import { modelOf, rateOf } from '../../../../contract/workflowRates.ts';
-import { Chance } from '../../../../math/chance.ts';
 import { log } from '../../../../math/index.ts';
 import { successAt, tabulateDifficulty } from '../attempts/difficulty.ts';
+import { Luck } from './luck.ts';
 import type { Settings } from './params.ts';
 import type { Plan } from './plan.ts';
 
 const MAX_TABLES = 200;
-/** Multiples of the golden ratio spread evenly over the unit interval, however many are taken. */
-const GOLDEN_STEP = 0.618_033_988_749_895;
+/** The start draws nothing else, so its stream gives the run's difficulty. */
+const DIFFICULTY_STREAM = 0;
 
 /** A run that is not right has either passed its checks, or was still rejected when it ended. */
 export type Outcome = 'right' | 'unnoticed' | 'rejected';
@@ -80,11 +80,11 @@ function accuracyAt(accuracy: number, correlation: number, rank: number): number
  * along the job as a Poisson process, so each part is independently free of them with probability pNone^(1/whole).
  * Unlike a coin for each part, this gives a run the same errors at every width, and so keeps a level curve level.
  */
-function drawErrors(chance: Chance, pNone: number, count: number, whole: number): boolean[] {
+function drawErrors(luck: Luck, stream: number, pNone: number, count: number, whole: number): boolean[] {
   const hasError = Array<boolean>(count).fill(pNone === 0);
   if (pNone === 0 || pNone === 1) return hasError;
   const meanGap = whole / -log(pNone);
-  for (let at = chance.exponential(meanGap); at < count; at += chance.exponential(meanGap))
+  for (let at = luck.exponential(stream, meanGap); at < count; at += luck.exponential(stream, meanGap))
     hasError[Math.floor(at)] = true;
   return hasError;
 }
@@ -94,7 +94,7 @@ export class Results {
   private readonly plan: Plan;
   private readonly settings: Settings;
   /** Two streams for each node, so that compared designs have the same luck. */
-  private readonly chance: Chance;
+  private readonly luck: Luck;
   /** The run's difficulty. */
   private readonly rank: number;
   /** By visit. The first is the start's. */
@@ -108,9 +108,8 @@ export class Results {
   constructor(plan: Plan, settings: Settings, seed: number, serial: number) {
     this.plan = plan;
     this.settings = settings;
-    this.chance = new Chance(seed, `workflow results ${serial}`, 2 * plan.nodes.length);
-    // Each run's rank is uniform, and a seed's runs cover easy and hard tasks evenly, which lowers the noise of a mean.
-    this.rank = (new Chance(seed, 'workflow difficulty').uniform() + serial * GOLDEN_STEP) % 1;
+    this.luck = new Luck(seed, serial, 2 * plan.nodes.length);
+    this.rank = this.luck.uniform(DIFFICULTY_STREAM);
   }
 
   /** Draws the result of the next visit, to which the visits `sources` have led. */
@@ -139,10 +138,10 @@ export class Results {
     // Rework starts from the node's earlier input, and not from the rejected result.
     const hasWrongInput = input.isSentBack ? (this.latest[node] ?? input).hasWrongInput : isWrong(input);
     const keepsParts = input.isSentBack && input.maker === node && (work === 'each' || work === 'total');
-    const chance = this.chance.at(2 * node);
     const p = accuracyAt(this.rateAt(node, accuracy), this.settings.correlation, this.rank);
     const errors = drawErrors(
-      chance,
+      this.luck,
+      2 * node,
       p,
       keepsParts ? input.rejected.length : copies,
       work === 'total' ? copies : 1,
@@ -156,7 +155,7 @@ export class Results {
     }
     if (work === 'vote') {
       const lead = copies - 2 * parts.filter((part) => part.isWrong).length;
-      parts = [createPart(lead < 0 || (lead === 0 && chance.flip(0.5)))];
+      parts = [createPart(lead < 0 || (lead === 0 && this.luck.uniform(2 * node + 1) < 0.5))];
     }
     this.record(node, { maker: node, work, parts, hasWrongInput, rejected: [] });
     return { made };
@@ -166,17 +165,12 @@ export class Results {
     const { work, parts } = input;
     const open = parts.filter(({ approvedBy }) => !approvedBy.includes(node));
     const pNone = 1 - this.rateAt(node, falseRejections);
-    const doubts = drawErrors(
-      this.chance.at(2 * node),
-      pNone,
-      open.length,
-      work === 'total' ? parts.length : 1,
-    );
+    const doubts = drawErrors(this.luck, 2 * node, pNone, open.length, work === 'total' ? parts.length : 1);
     // The rejections of an earlier check stand until a branch has sent them back.
     const rejected = new Set(input.isSentBack ? [] : input.rejected);
     for (const [index, part] of open.entries()) {
       const isRejected = part.isWrong
-        ? this.chance.at(2 * node + 1).flip(this.rateAt(node, catches))
+        ? this.luck.uniform(2 * node + 1) < this.rateAt(node, catches)
         : doubts[index];
       if (isRejected) rejected.add(part);
       else part.approvedBy.push(node);

@@ -43,7 +43,9 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
   const moment = previous ? momentOf({ ...state, ...previous, isRunning: false }, now) : current;
   const widthNote = usesWidth(writtenPlanOf(values)) ? '' : '; no node depends on the width';
   // Behind a limit, the last copy to end need not be slow, and the bars show the current run's queue.
-  const nodes = describeNodes(plan, moment, { ...values, width }, provider ? null : state.finishTimes);
+  // With rates, they show what it has caught and redone.
+  const finishTimes = provider || state.outcomes ? null : state.finishTimes;
+  const nodes = describeNodes(plan, moment, { ...values, width }, finishTimes);
   const { serial } = previous ?? state;
   const ending = ` ${describeEnding(moment.run)}`;
   // One run's total time would seem to contradict the means.
