@@ -67,8 +67,8 @@ function wordRoles(finding: Finding): Wording | undefined {
   const theReviewer = named(reviewer, 'reviewer');
   const cheaper = findCheaper(workers, reviewer);
   if (finding.winner === reviewer) {
-    const price = cheaper === reviewer && ' Each success also costs less.';
-    return say`The ${theReviewer} does${because(finding, true, 'it catches a wrong part, and a cheap retry usually mends it')}.${price}`;
+    const price = cheaper === reviewer && ' That also costs less.';
+    return say`The ${theReviewer} deserves the strong model${because(finding, true, 'a cheap retry usually mends a part that it catches')}.${price}`;
   }
   const lead = findFinalLead(finding, reviewer);
   const later =
@@ -77,7 +77,7 @@ function wordRoles(finding: Finding): Wording | undefined {
     say` With ${sizeOf(lead.from, 'part')} or more, the ${theReviewer} wins.`;
   if (finding.winner === workers) {
     const runsOut = reviewer.now.metric(OUT_OF_RETRIES) > reviewer.now.metric(UNNOTICED);
-    return say`The ${theWorkers} do${because(finding, runsOut, 'cheap ones keep failing a hard part, however often it is sent back')}.${later}`;
+    return say`The ${theWorkers} deserve the strong model${because(finding, runsOut, 'cheap ones keep failing a hard part')}.${later}`;
   }
   const price =
     cheaper &&

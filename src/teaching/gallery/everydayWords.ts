@@ -20,6 +20,8 @@ export const entryWords: Readonly<Record<string, string>> = {
     'expensive cheaper bill price dollars spend money save tokens long conversation history spawn helpers',
   'sequential-task': 'pipeline chain steps mistakes pile up snowball forget passing work worse than one',
   'votes-level-off': 'ask same question several times repeat accuracy stops improving agree wrong common',
+  'strong-model':
+    'which model to use where big small expensive cheap smart role will my workflow work solve my task price success rate',
   'finding-and-choosing': 'verify reviewer critic pick best answer code hallucination check second attempt',
   'llm-relay': 'summarize paraphrase degrade drift distort information lost passed along',
   turned: 'hacked compromised prompt injection spreads hijacked malicious email web page infect',

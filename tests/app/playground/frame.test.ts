@@ -44,10 +44,10 @@ describe('the charts beside a picture', () => {
   it('are a live chart and a curve on every card, of which a settled mean gives way on a phone', () => {
     const cards = examples.filter(({ listing }) => listing.card);
     expect(cards).toHaveLength(28);
-    // A workflow with rates has only means of many runs, and plots three.
+    // A workflow with rates has only means of many runs, and plots its cost as a second curve.
     for (const { id, document } of cards)
       expect(planFrame(catalog, document, true), id).toMatchObject(
-        id === 'strong-model' ? { live: 0, curves: 3 } : { live: 1, curves: 1 },
+        id === 'strong-model' ? { live: 0, curves: 2 } : { live: 1, curves: 1 },
       );
     for (const id of ['team-designs', 'how-far', 'trust'])
       expect(fitFrame(planFrame(catalog, open(id), true), 1), id).toEqual({ live: 0, curves: 1 });

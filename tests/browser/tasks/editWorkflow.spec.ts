@@ -81,5 +81,5 @@ test('a pasted team gets its success from the table of roles', async ({ playgrou
   await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeVisible();
 
   await playground.click('Undo');
-  await expect(page.getByRole('textbox', { name: 'Reviewer: Accuracy, cheap' })).toHaveValue('');
+  await expect(page.getByRole('textbox', { name: 'Reviewer: False rejections, cheap' })).toHaveValue('');
 });

@@ -222,8 +222,8 @@ describe('strong-model', () => {
 
   it('names the role that wins, and what it costs', async () => {
     expectClaims(await listHeadlines('strong-model'), [
-      [/^The reviewer does/, ({ mean }) => mean(1) > mean(0)],
-      [/^The workers do/, ({ mean }) => mean(0) > mean(1)],
+      [/^The reviewer deserves/, ({ mean }) => mean(1) > mean(0)],
+      [/^The workers deserve/, ({ mean }) => mean(0) > mean(1)],
       [/about the same success/, ({ mean }) => Math.abs(mean(0) - mean(1)) < 6],
       [
         /keep failing/,

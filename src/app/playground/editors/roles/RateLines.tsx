@@ -6,6 +6,7 @@ import {
   type Rate,
   type Workflow,
 } from '../../../../engine/contract/workflow.ts';
+import { hasRate } from '../../../../engine/contract/workflowRates.ts';
 import { listPredecessors } from '../../../../input/workflow/predecessors.ts';
 import { looksLikeCheck } from '../../../../input/workflow/rejections.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
@@ -43,15 +44,14 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
   const node = workflow.nodes[name];
   /** A check needs both rates, so the first waits here for the second. */
   const [waiting, setWaiting] = useState<Partial<Check>>({});
-  /** What the user has chosen, until the node's rates change. */
-  const [chosen, choose] = useState<{ isCheck: boolean; instead: boolean }>();
-  const byRates =
-    node.check !== undefined || (node.accuracy === undefined && looksLikeCheck(workflow.nodes, name));
-  const isCheck = chosen?.instead === byRates ? chosen.isCheck : byRates;
+  /** Which rates the user has chosen to give. It counts only while the node has none. */
+  const [chosen, choose] = useState<boolean>();
+  const isCheck = hasRate(node) ? node.check !== undefined : (chosen ?? looksLikeCheck(workflow.nodes, name));
   const rates: Partial<Record<RateKey, Rate>> = { accuracy: node.accuracy, ...(node.check ?? waiting) };
 
   async function setRate(key: RateKey, model: Model, text: string): Promise<void> {
     let given = waiting;
+    choose(isCheck);
     await commit((latest) => {
       const { accuracy, check = waiting } = latest.nodes[name];
       if (key === 'accuracy') return withAccuracy(latest, name, withTypedRate(accuracy, key, model, text));
@@ -59,6 +59,13 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
       return withCheckRates(latest, name, given);
     }, `${RATE_LABELS[key]} set to ${text}`);
     setWaiting(given.catches === undefined || given.falseRejections === undefined ? given : {});
+  }
+
+  /** The former rates go, or they would stay in force unseen. */
+  function changeDuty(checks: boolean): void {
+    choose(checks);
+    if (hasRate(node))
+      commit((latest) => withAccuracy(latest, name, undefined), 'rates removed').catch(() => undefined);
   }
 
   const keys: RateKey[] = isCheck ? ['catches', 'falseRejections'] : ['accuracy'];
@@ -74,7 +81,7 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
               aria-label={`${name}: Rate`}
               value={isCheck}
               options={DUTIES}
-              onChange={(value) => choose({ isCheck: value, instead: byRates })}
+              onChange={changeDuty}
             />
           ) : (
             <span className="role-rate" aria-hidden>

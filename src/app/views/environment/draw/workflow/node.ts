@@ -72,8 +72,8 @@ function labelCopy(
   { isCritical, seconds, result, rejects }: PicturedCopy,
   showsWaits: boolean,
 ): string | undefined {
-  if (rejects !== undefined) return rejects > 0 ? `rejects ${rejects}` : 'approves';
-  if (result === 'wrong') return result;
+  if (rejects !== undefined) return rejects > 0 ? `rejects ${rejects}` : 'OK';
+  if (result) return undefined;
   const time = isCritical && seconds ? formatSeconds(seconds) : undefined;
   return time && showsWaits ? `slowest: ${time}` : time;
 }
