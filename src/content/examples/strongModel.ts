@@ -98,7 +98,7 @@ export const strongModelExamples = defineExamples([
   {
     id: 'strong-model',
     listing: { chapter: 'teams', card: 4, lesson: 'attempts' },
-    title: 'One strong model',
+    title: 'A model for each role',
     question: 'Which role deserves the strong model?',
     description:
       'Workers divide one job, and a reviewer sends wrong parts back. All rates are assumed: enter your own.',
@@ -113,7 +113,7 @@ export const strongModelExamples = defineExamples([
     mainFigure: 'environment.success',
     sliderStops: {
       agents: [1, 2, 4, 8, 16, 32],
-      [VARIATION]: [0, 0.25, 0.5, 0.75, 0.9],
+      [VARIATION]: [0, 0.25, 0.4, 0.5, 0.6, 0.75, 0.9],
       'environment.strongPrice': [2, 5, 10, 20],
     },
     slidersReplayFrom: 0,

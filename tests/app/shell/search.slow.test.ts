@@ -175,6 +175,7 @@ it.each([
   ['my own evaluation csv', 'Import your own evaluation'],
   ['upload eval results', 'Import your own evaluation'],
   ['credit assignment', 'Can a large team learn from one score?'],
+  ['which model for my task', 'Which role deserves the strong model?'],
   ['debate vs voting at equal cost', 'Is debate better than voting, call for call?'],
 ])('"%s" leads to "%s"', (query, title) => {
   expect(search(query)[0].title).toBe(title);

@@ -238,7 +238,8 @@ describe('strong-model', () => {
     const { setup, shipped } = await openCard('strong-model');
     const results = yardstickStudies(setup).map((study) => shipped.read(study));
     const [success, cost, time] = [undefined, COST, 'environment.seconds'].map(
-      (metric) => (readYardstick(setup, results, metric)[0] as { y: number[] }).y[0],
+      (metric) =>
+        readYardstick(setup, results, metric).flatMap((line) => (line.kind === 'law' ? line.y[0] : []))[0],
     );
     expect(Math.abs(success - 70)).toBeLessThan(2.5);
     // 22,000 tokens at $5 and 8,000 at $25 a million.

@@ -24,8 +24,8 @@ it('gives success and cost per success', () => {
 
 it('ranks the roles by success', async () => {
   const designs = {
-    strong: { 'environment.strongFor': 'planner' },
     cheap: { 'environment.strongFor': 'none' },
+    strong: { 'environment.strongFor': 'planner' },
   };
   const options = {
     ...comparison,
@@ -37,7 +37,7 @@ it('ranks the roles by success', async () => {
 });
 
 it('does not call a workflow cheaper because its runs fail', async () => {
-  const designs = { reliable: { 'environment.failureRate': 0 }, flaky: { 'environment.failureRate': 0.5 } };
+  const designs = { flaky: { 'environment.failureRate': 0.5 }, reliable: { 'environment.failureRate': 0 } };
   const options = {
     ...comparison,
     scenario: scenarioOf(chain({}), 1),

@@ -34,7 +34,7 @@ export function withTypedRate(
   text: string,
 ): Rate | undefined {
   const typed = text.trim();
-  const percent = typed === '' ? undefined : parseTypedNumber(typed.replace(/\s*%$/, ''));
+  const percent = typed === '' ? undefined : parseTypedNumber(typed.replace(/%$/, '').trim());
   if (percent !== undefined && !(percent >= 0 && percent <= 100))
     throw new RangeError(`${RATE_LABELS[key]}: "${text}"; expected a percentage from 0 to 100`);
   // People who think in probabilities would otherwise get a rate that is a hundred times too low.

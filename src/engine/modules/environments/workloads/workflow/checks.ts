@@ -1,10 +1,17 @@
 /** Refuses rates that could have no effect, so that nobody takes a result for one that uses them. */
 import { rejectValue } from '../../../../contract/values.ts';
-import type { PlannedNode } from './plan.ts';
+import type { WorkflowNode } from '../../../../contract/workflow.ts';
+
+/** The part of a planned node that these checks read. Targets are indices of nodes. */
+interface LinkedNode {
+  name: string;
+  written: WorkflowNode;
+  branches: readonly { to: readonly number[]; ifRejected?: boolean }[];
+}
 
 /** The nodes that are given the result of the node `from`, up to those that make a new one. */
-function listReceivers(nodes: readonly PlannedNode[], from: PlannedNode): PlannedNode[] {
-  const targetsOf = ({ branches }: PlannedNode): PlannedNode[] =>
+function listReceivers(nodes: readonly LinkedNode[], from: LinkedNode): LinkedNode[] {
+  const targetsOf = ({ branches }: LinkedNode): LinkedNode[] =>
     branches.flatMap(({ to }) => to.map((index) => nodes[index]));
   const receivers = new Set(targetsOf(from));
   // Iterating over a set also visits what is added to it.
@@ -13,9 +20,9 @@ function listReceivers(nodes: readonly PlannedNode[], from: PlannedNode): Planne
   return [...receivers].filter(({ written }) => written.accuracy === undefined);
 }
 
-const sendsBack = ({ branches }: PlannedNode): boolean => branches.some(({ ifRejected }) => ifRejected);
+const sendsBack = ({ branches }: LinkedNode): boolean => branches.some(({ ifRejected }) => ifRejected);
 
-export function checkRates(nodes: readonly PlannedNode[]): void {
+export function checkRates(nodes: readonly LinkedNode[]): void {
   const checks = nodes.filter(({ written }) => written.check);
   const choosing = nodes.flatMap((node) => (node.written.work === 'best' ? listReceivers(nodes, node) : []));
   const informed = checks.map((check) => [check, ...listReceivers(nodes, check)]);
