@@ -103,7 +103,7 @@ export const teamDesignExamples = defineExamples([
     hasRealAlternatives: true,
     yardstick: { label: 'One agent, two passes', set: { [PASSES]: 2 } },
     keywords:
-      'single agent, independent, centralized, decentralized, hybrid, orchestrator, one agent or workers, LLM multi-agent architectures, generative AI, single agent vs multi-agent',
+      'single agent, independent, centralized, decentralized, hybrid, orchestrator, LLM multi-agent architectures, generative AI, single agent vs multi-agent',
     scenario: {
       ...team,
       // Both runs of this seed stay near the curve's means.

@@ -165,7 +165,7 @@ it('opens an ambiguous parameter in the module where an example features it', ()
 });
 
 it.each([
-  ['One agent, or an orchestrator with four workers?', 'When does a team beat one agent?'],
+  ['One agent, or an orchestrator with four workers?', 'Which role deserves the strong model?'],
   ['one agent or orchestrator', 'When does a team beat one agent?'],
   ['coding agents on one repository', 'Coding agents on one repository'],
   ['coding agents same repo', 'Coding agents on one repository'],

@@ -20,6 +20,9 @@ interface RoleRowProps {
   onUnfold(name?: string): void;
 }
 
+/** The table often ends at the lower edge of the controls. */
+const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'center' });
+
 /** A node's name, time, model and rates. Unfolding it shows the rest. */
 export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: RoleRowProps): ReactNode {
   const controller = useController();
@@ -100,7 +103,11 @@ export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: Role
         </div>
       )}
       {name !== START && !node.instant && <RateLines workflow={workflow} name={name} commit={commit} />}
-      {error && <p className="control-error">{error}</p>}
+      {error && (
+        <p ref={reveal} className="control-error">
+          {error}
+        </p>
+      )}
       {isUnfolded && (
         <div className="role-details">
           {caution && <p className="muted">{caution}</p>}

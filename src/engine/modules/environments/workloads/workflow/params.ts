@@ -220,7 +220,11 @@ export const params = {
     default: 'marked',
     isDesign: true,
     options: [
-      { value: 'marked', label: 'As in the table', help: 'Each node uses its own model.' },
+      {
+        value: 'marked',
+        label: 'Your choice',
+        help: 'Each node uses the model that the table of roles gives it.',
+      },
       { value: 'none', label: 'No role' },
       { value: 'planner', label: 'Planner', help: 'Every node that has an accuracy and no copies.' },
       { value: 'workers', label: 'Workers', help: 'Every node that has copies and no check.' },
