@@ -74,6 +74,7 @@ const movedSections: Readonly<Record<string, string>> = {
   'contributing#add-a-question': 'contributing#add-an-example',
   'questions#which-run-is-shown': 'links#questions',
   'scaling#measured-data': 'measurements#measured-data',
+  'measurements#time-limits': 'measurements#failures-and-time-limits',
   'teaching#built-in-lessons': 'teaching#teach-a-lesson',
   'teaching#predictions': 'teaching#predictions-and-actions',
   'team-model#details-of-the-model': 'team-model#stopping-rule',
