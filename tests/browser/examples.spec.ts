@@ -14,7 +14,15 @@ import { checkDrawnLabels, recordCanvasLabels } from './views/drawnLabels.ts';
 const WATCHED_SECONDS = 10;
 const WINDOWS = [PROJECTOR, { width: 390, height: 844 }];
 /** The most crowded networks, tables, queues and slides. The other examples are sampled. */
-const CROWDED = new Set(['raft', 'team-designs', 'crdts', 'partition', 'specialists', 'retry-storm']);
+const CROWDED = new Set([
+  'raft',
+  'team-designs',
+  'crdts',
+  'partition',
+  'specialists',
+  'retry-storm',
+  'design-a-team',
+]);
 /** Loading the page takes longer than checking an example, so several share one. */
 const EXAMPLES_PER_PAGE = 14;
 const EMPTY_TILES = '.playground-side .playground-tile:not(:has(.x-axis, .each-agent))';

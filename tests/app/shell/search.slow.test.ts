@@ -15,6 +15,8 @@ const topThree = (query: string) => search(query).slice(0, 3);
 it.each([
   ['when do agent systems work', 'overview'],
   ['when do more agents help?', 'overview'],
+  ['design a team', 'example=design-a-team'],
+  ['build my own team', 'example=design-a-team'],
   ['compounding errors', 'example=llm-relay'],
   ['rewrite', 'example=llm-relay'],
   ['subagent', 'example=subagent-cost'],
