@@ -10,6 +10,7 @@ import { expectSlide, PROJECTOR } from './lessons/slide.ts';
 import { expectFrame, LAPTOP, PHONE } from './playground/frame.ts';
 import { countControls, measurePlots } from './playground/measures.ts';
 import { checkDrawnLabels, recordCanvasLabels } from './views/drawnLabels.ts';
+import { buildsDesign } from '../../src/content/schema/rows.ts';
 
 const WATCHED_SECONDS = 10;
 const WINDOWS = [PROJECTOR, { width: 390, height: 844 }];
@@ -37,10 +38,13 @@ async function expectExampleSlide(app: LessonDriver, { id, question }: Example):
 }
 
 /** Large plots, few controls, and a left column that needs no scrolling. */
-async function expectRoomyLayout(app: LessonDriver, { id }: Example): Promise<void> {
+async function expectRoomyLayout(app: LessonDriver, { id, document }: Example): Promise<void> {
   const { page } = app;
   await app.openExample(id);
-  expect.soft(await page.evaluate(countControls), id).toBeLessThanOrEqual(49);
+  // Each of the 13 options in the rows of a design counts as a control.
+  expect
+    .soft(await page.evaluate(countControls), id)
+    .toBeLessThanOrEqual(buildsDesign(document.display) ? 51 : 49);
   await expect.soft(app.button('All parameters'), id).toBeInViewport(whole);
   await expect.soft(page.locator('.playground-settings > :last-child'), id).toBeInViewport(whole);
 

@@ -53,7 +53,7 @@ it.each([
 it('removing a fault that has a switch only switches it off', async () => {
   const controller = await openDesign();
   await controller.restart({ 'faults.0.enabled': true });
-  const modules = modulesOf(catalog, controller.state.document.scenario);
+  const modules = modulesOf(controller.state.catalog, controller.state.document.scenario);
   await removeModule(controller, modules.find(({ path }) => path === 'faults.0')!);
   expect(controller.state.document.scenario.faults).toEqual(opening.scenario.faults);
   expectWhole(controller);
