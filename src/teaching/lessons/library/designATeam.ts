@@ -85,7 +85,7 @@ export const designATeam: BuiltInLesson = {
       },
       {
         title: 'A fraud desk',
-        text: 'Fraudsters adapt, so each right method changes every 30 s. And 15% of the agents lie.',
+        text: 'Fraudsters adapt, so a right method lasts only 30 s. And 15% of the agents lie.',
         ...team(
           { seed: 2, environment: { changes: true }, faults: [crashes, { ...liars, enabled: true }] },
           'environment.checks',

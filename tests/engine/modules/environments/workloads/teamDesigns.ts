@@ -1,5 +1,5 @@
 /** Designs of the learning team, as the example's rows and switches make them. */
-import { mean } from 'd3';
+import { mean, range } from 'd3';
 import { designATeamExamples, teamRows } from '../../../../../src/content/examples/designATeam.ts';
 import type { Scenario } from '../../../../../src/engine/contract/scenario.ts';
 import { metricValues } from '../../../../../src/engine/kernel/outcome.ts';
@@ -22,7 +22,7 @@ export const ROLES = ['generalists', 'specialists', 'orchestrator'] as const;
 export const RULES = ['stick', 'switch', 'score'] as const;
 export const MODELS = ['cheap', 'mixed', 'strong'] as const;
 /** No parameter or goal was chosen on these. */
-export const FRESH_SEEDS = [101, 102, 103, 104];
+const FRESH_SEEDS = range(101, 113);
 
 export function scenarioOf(design: Design, base: Scenario = opening.scenario): Scenario {
   const { agents = base.agents, talk, crashes, liars, ...values } = design;

@@ -157,7 +157,7 @@ export const teamLayout: FlowLayout<Team> = {
     return {
       areas: [...barAreas, ...trayAreas, ...agentAreas],
       legend: [
-        ...listNoteLegend(marks).map((item) => ({ ...item, minor: true })),
+        ...listNoteLegend(marks),
         ...(members.some(({ isStrong }) => isStrong) ? [strong] : []),
         ...reports,
       ],

@@ -102,7 +102,7 @@ export function drawTrays(marks: Marks, { trays, pitch }: Routing, clearance: nu
   const longest = greatest(trays, ({ tasks }) => tasks);
   return trays.map((tray) => {
     const { box, tasks, kind } = tray;
-    surface.path({ fill: marks.tint(BLUE, 0.08), stroke: marks.tint(BLUE, 0.45) }, (path) =>
+    surface.path({ fill: marks.tint(BLUE, 0.08), stroke: marks.tint(BLUE, 0.65) }, (path) =>
       roundedRect(path, box, 4),
     );
     const places = placeTasks(tray, pitch, clearance);
