@@ -48,7 +48,8 @@ const MEANINGS: readonly { meaning: string; words: RegExp; hues: readonly Hue[] 
   },
   {
     meaning: 'message',
-    words: /^(messages?|network|coordination|updating the others)\b|^(result|request \(1 in \d+ shown\))$/i,
+    words:
+      /^(messages?|network|coordination|updating the others)\b|^(reading|result|request \(1 in \d+ shown\))$/i,
     hues: ['pink'],
   },
 ];

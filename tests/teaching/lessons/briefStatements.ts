@@ -23,6 +23,7 @@ const LOSSES = [
 
 const above = (value: number, bound: number): void => expect(value).toBeGreaterThan(bound);
 const below = (value: number, bound: number): void => expect(value).toBeLessThan(bound);
+const same = <T>(value: T, expected: T): void => expect(value).toEqual(expected);
 
 type ReadVariant = (metric: string, changes?: object) => number;
 
@@ -42,7 +43,7 @@ export const briefStatements = {
     const largestLoss = (changes = {}) =>
       LOSSES.toSorted((a, b) => read(`time${b}`, changes) - read(`time${a}`, changes))[0];
     const specialists = { ...teamTalk.gossip, [ROLES]: 'specialists' };
-    expect([largestLoss(), largestLoss(teamTalk.gossip)]).toEqual(['Reading', 'Context']);
+    same([largestLoss(), largestLoss(teamTalk.gossip)], ['Reading', 'Context']);
     above(read('timeReading'), read('timeSolving'));
     below(read('timeContext', specialists), read('timeContext', teamTalk.gossip) / 2);
     above(read('output', teamTalk.gossip), 1.5 * read('output'));
@@ -91,7 +92,7 @@ export const briefStatements = {
     above(read('timeWaiting', specialists), 40);
     below(read('timeWaiting', { ...specialists, 'environment.surges': false }), 20);
     below(read('output', { [ROLES]: 'orchestrator' }), 20);
-    expect(read('timeWaiting')).toBe(0);
+    same(read('timeWaiting'), 0);
     above(read('timeReading', teamTalk.everyone), 40);
     below(read('timeReading'), 15);
   }),

@@ -62,6 +62,7 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
       label: 'Use of time',
       categories: USE_IDS.map((use) => USES[use].label.toLowerCase()),
       colours: USE_IDS.map((use) => USES[use].colour),
+      meanings: { main: USE_IDS.indexOf('solving'), down: [USE_IDS.indexOf('down')] },
       read: ({ time }) => time.doing.map((use) => USE_IDS.indexOf(use)),
     },
     {

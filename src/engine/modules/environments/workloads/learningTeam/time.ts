@@ -27,7 +27,7 @@ export const USES = {
   },
   guesses: {
     label: 'Wrong guesses',
-    colour: 'grey',
+    colour: 'paleWrong',
     meaning: 'spent on work that fails with a wrongly guessed method',
     phrase: 'on wrong guesses',
   },
