@@ -152,7 +152,7 @@ export function drawLinks(
 
 /** Recorded messages, each as a trail that ends in the mark that `drawTip` draws, or in a cross if it is lost. */
 export function drawFlights(
-  { surface, palette }: Marks,
+  { surface, palette, pieceSize }: Marks,
   { data }: PanelContext,
   messages: readonly MessageMark[],
   { desks, laneY }: { desks: Desk[]; laneY: number },
@@ -165,11 +165,12 @@ export function drawFlights(
     progress: CLEARANCE + (1 - 2 * CLEARANCE) * progress,
     course: findCourse(desks[from[row]], desks[to[row]], laneY),
   }));
+  const width = Math.min(1.25, pieceSize / 12);
   const opacity = TRAIL_OPACITY * Math.min(1, Math.sqrt(CROWD / flights.length));
   for (const { row, progress, course } of flights) {
     const trail = range(TRAIL_STEPS + 1).map((step) => pointAlong(course, (progress * step) / TRAIL_STEPS));
     const stroke = wrong[row] ? palette.series[ORANGE] : palette.live;
-    surface.path({ stroke, width: 1.25, opacity }, (path) => traceCourse(path, trail));
+    surface.path({ stroke, width, opacity }, (path) => traceCourse(path, trail));
   }
   for (const { row, progress, course, state } of flights) {
     const tip = pointAlong(course, progress);

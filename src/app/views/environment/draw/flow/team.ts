@@ -72,7 +72,7 @@ function drawReports(marks: Marks, context: PanelContext, office: Office): Legen
   const { surface, palette } = marks;
   const { data, time, playback } = context;
   if (!playback || data.recording.messages.count === 0) return [];
-  const radius = clamp(0.3 * office.radius, 2, 3.5);
+  const radius = clamp(0.3 * office.radius, 1.4, 3.5);
   const reports = sampleBursts(data, time, MIN_FLIGHT_SECONDS * playback.rate);
   drawFlights(marks, context, reports, office, ({ x, y }, isWrong) =>
     surface.path({ fill: isWrong ? palette.series[ORANGE] : palette.live }, (path) =>
