@@ -14,6 +14,7 @@ function readingOf(values: number[]): Reading {
     margin: () => NaN,
     unit: () => '%',
     bySeed: () => values,
+    leftOut: () => undefined,
     text: () => `${mean}%`,
   };
   return reading as Reading;

@@ -111,7 +111,7 @@ describe('a study', () => {
       .map(({ measures }) => measures.allKnow);
     const table = await study({ ...gossip, seconds: (Math.min(...times) + Math.max(...times)) / 2 });
     expect(summarizeStudy(table.header.study, table.rows, new Map())).toMatch(
-      /^ *64 .* – \(no value in \d\)$/m,
+      /^ *64 .* – \(no value in \d\) +0$/m,
     );
     const missed = table.rows.filter(({ measures }) => Number.isNaN(measures.allKnow));
     expect(fit(table).points).toBe(8 * (5 - new Set(missed.map(({ values }) => values.agents)).size));

@@ -60,9 +60,10 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
     const tab = await open(tweakNamed('workflow-patterns environment.failureRate=0.46'));
     const [curve] = tab.curves;
     expect(readSentences(tab, curve)).toMatch(/^At \d+ cop(y|ies), \d+% of runs fail or do not end\.$/);
-    expect(curve.failing).toHaveLength(6);
+    expect(curve.points.map(({ n }) => n)).toEqual([1]);
+    expect(curve.failing).toHaveLength(4);
     const credulous = { ...curve, ...createCurve('', measurementsOf(curve.samples)) };
-    expect(checkFailedRuns(tab, credulous)).toHaveLength(6);
+    expect(checkFailedRuns(tab, credulous)).toHaveLength(4);
   });
 
   it.each(['erasure-coding network.loss=0', 'partition network.meanSeconds=1'])(
