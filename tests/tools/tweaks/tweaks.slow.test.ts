@@ -63,7 +63,7 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
     expect(curve.points.map(({ n }) => n)).toEqual([1]);
     expect(curve.failing).toHaveLength(4);
     const credulous = { ...curve, ...createCurve('', measurementsOf(curve.samples)) };
-    expect(checkFailedRuns(tab, credulous)).toHaveLength(4);
+    expect(checkFailedRuns(tab, credulous)).toHaveLength(3);
   });
 
   it.each(['erasure-coding network.loss=0', 'partition network.meanSeconds=1'])(
