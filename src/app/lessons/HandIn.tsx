@@ -74,14 +74,19 @@ export function HandIn({ opened, learner }: { opened: OpenedLesson; learner: Lea
           </div>
         </div>
       )}
-      {stage === 'saved' && (
-        <div ref={bringIntoView} className="share-field share-warning" role="status">
+      {name === owner && (
+        <div
+          ref={stage === 'saved' ? bringIntoView : undefined}
+          className="share-field share-warning"
+          role="status"
+        >
           <p>
             Do others use this computer? Once you have sent the file, delete it from the downloads, and remove
             your answers here. That cannot be undone.
           </p>
           <div className="share-row">
-            <button type="button" className="button" onClick={remove}>
+            {/* It appears where Correct the name was, under the second click of a double click. */}
+            <button type="button" className="button" onClick={({ detail }) => detail < 2 && remove()}>
               Remove my answers and name
             </button>
           </div>

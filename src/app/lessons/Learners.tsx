@@ -1,29 +1,18 @@
 /** The ways to say whose answers a lesson shows, where several people use one browser. */
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import { findItem } from '../common/store/work/items.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
 import { turnSlide } from '../share/store/slideDeck.ts';
+import { describeAnswers, EarlierAnswers } from './EarlierAnswers.tsx';
 import { LessonActions } from './LessonActions.tsx';
 import { PageHeading } from './PageHeading.tsx';
-import type { Progress } from './store/progress.ts';
 import { listLearners, type OpenedLesson, progressWork } from './store/storedProgress.ts';
 import type { Learner } from './useLearner.ts';
 import { useClicker } from './usePosition.ts';
 
-const dateFormat = new Intl.DateTimeFormat('en-GB', { dateStyle: 'medium', timeStyle: 'short' });
-
-/** A learner's name is known only once they have handed in. */
-function describeAnswers(learner: string, { name }: Progress): string {
-  if (name) return `the answers of ${name}`;
-  const time = findItem('progress', learner)?.updatedAt;
-  return time ? `the answers from ${dateFormat.format(time)}` : 'earlier answers';
-}
-
 /** Takes the place of a lesson or tour until the reader has said whether its stored answers are theirs. */
 export function WhoseAnswers({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
   const { id, lesson } = opened;
-  const { name } = learner.progress;
   usePageTitle(lesson.title);
   // An embedding slide deck must not get stuck here.
   useClicker(
@@ -35,20 +24,10 @@ export function WhoseAnswers({ opened, learner }: { opened: OpenedLesson; learne
       <div className="lesson-whose-bar">
         <LessonActions id={id} lesson={lesson} />
       </div>
-      <div className="lesson-whose" role="group" aria-label="Earlier answers">
+      <div className="lesson-whose">
         <strong>{lesson.title}</strong>
         <PageHeading alwaysTakesFocus>Are these answers yours?</PageHeading>
-        <p>
-          This browser has {describeAnswers(learner.id, learner.progress)}. Starting afresh sets them aside.
-        </p>
-        <div className="share-row">
-          <button type="button" className="button" onClick={learner.confirm}>
-            {name ? `Continue as ${name}` : 'Continue'}
-          </button>
-          <button type="button" className="button" onClick={learner.startAfresh}>
-            Start afresh
-          </button>
-        </div>
+        <EarlierAnswers learner={learner} />
       </div>
     </div>
   );

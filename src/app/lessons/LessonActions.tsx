@@ -9,10 +9,13 @@ import {
   type SharedCase,
   toStudentId,
 } from '../../teaching/lessons/links.ts';
+import { EarlierAnswers } from './EarlierAnswers.tsx';
 import { useCaseChoice } from './mystery/useCaseChoice.tsx';
 import type { ShownCase } from './mystery/useShownCase.ts';
 import { draftForEditing } from './store/drafts.ts';
 import { handOut } from './store/handedOut.ts';
+import type { Learner } from './useLearner.ts';
+import { Dialog } from '../common/Dialog.tsx';
 import { siteUrl } from '../common/siteUrl.ts';
 import { MAX_QR_LENGTH } from '../share/store/links.ts';
 import { presentingStore, startPresenting } from '../common/store/presentation.ts';
@@ -30,6 +33,8 @@ interface LessonActionsProps {
   /** The number of the step on screen; absent on the summary. */
   step?: number;
   shownCase?: ShownCase;
+  /** The one whose answers are on screen, if any are. */
+  learner?: Learner;
 }
 
 function qrTarget({ id, lesson, step }: LessonActionsProps, sharedCase?: SharedCase): QrTarget {
@@ -48,9 +53,10 @@ function qrTarget({ id, lesson, step }: LessonActionsProps, sharedCase?: SharedC
 
 /** The header's buttons for an open lesson, or the presenter's tools in their place. */
 export function LessonActions(props: LessonActionsProps): ReactNode {
-  const { id, lesson } = props;
+  const { id, lesson, learner } = props;
   const isPresenting = useStore(presentingStore);
   const [isSharing, setSharing] = useState(false);
+  const [isAsking, setAsking] = useState(false);
   const { sharedCase, field } = useCaseChoice(props.shownCase);
   const edit = (): void => navigate(editorLink(draftForEditing(id, lesson)));
   function share(): void {
@@ -59,6 +65,7 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
   }
   // A presentation offers the lesson's QR code.
   function present(): void {
+    setAsking(false);
     handOut(lesson);
     startPresenting();
   }
@@ -72,7 +79,13 @@ export function LessonActions(props: LessonActionsProps): ReactNode {
         </MainMenuItems>
       )}
       <HeaderAction label="Share" onSelect={share} />
-      <HeaderAction label="Present" onSelect={present} />
+      <HeaderAction label="Present" onSelect={() => (learner?.hasAnswers() ? setAsking(true) : present())} />
+      {/* The step stays open behind the question, so that it is presented as it was set up. */}
+      {isAsking && learner && (
+        <Dialog title="Present with these answers?" onClose={() => setAsking(false)}>
+          <EarlierAnswers learner={learner} onChoose={present} />
+        </Dialog>
+      )}
       {isSharing && <Lazy load={loadShare} props={{ ...props, onClose: () => setSharing(false) }} />}
     </>
   );

@@ -1,6 +1,5 @@
 import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import { presentingStore } from '../common/store/presentation.ts';
 import { routeStore, updateHistory } from '../common/store/route.ts';
 import { itemStore } from '../common/store/work/items.ts';
 import { goBackTo, hasAnswers, startAfresh } from './store/learner.ts';
@@ -27,11 +26,16 @@ const isJustReloaded = (): boolean =>
     .getEntriesByType('navigation')
     .some((entry) => entry instanceof PerformanceNavigationTiming && entry.type === 'reload');
 
-/** Calls `onArrive` when the lesson on screen is opened again or returned to, and when Present is pressed. Someone else may have come. */
+/** Calls `onArrive` when the lesson on screen is opened again or returned to. Someone else may have come. */
 function useArrivals(onArrive: () => void): void {
   const visit = useStore(routeStore, (route) => route.visit);
   const arrive = useEffectEvent(onArrive);
-  // Before the first paint, so that no answer flashes up.
+  // While rendering, so that the linked step neither shows the last learner's answers nor writes to their progress.
+  const [seenVisit, setSeenVisit] = useState(visit);
+  if (seenVisit !== visit) {
+    setSeenVisit(visit);
+    if (!history.state?.isInLesson) onArrive();
+  }
   useLayoutEffect(() => {
     const { hash } = location;
     // Within the lesson, the browser's Back and Forward come to an entry that has its mark.
@@ -51,7 +55,6 @@ function useArrivals(onArrive: () => void): void {
     addEventListener('pageshow', checkReturn);
     return () => removeEventListener('pageshow', checkReturn);
   }, []);
-  useEffect(() => presentingStore.subscribe((isPresenting) => isPresenting && arrive()), []);
 }
 
 export interface Learner {
@@ -61,8 +64,9 @@ export interface Learner {
   /** The page on screen. The summary follows the last step. */
   index: number;
   goTo(index: number): void;
-  /** Their answers were there when the lesson was opened or presented, or another tab has turned to them. They must not show. */
+  /** Their answers were there when the lesson was opened, or another tab has turned to them. They must not show. */
   isInDoubt: boolean;
+  hasAnswers(): boolean;
   confirm(): void;
   startAfresh(): void;
   goBackTo(id: string): void;
@@ -99,6 +103,7 @@ export function useLearner(props: PlayerProps): Learner {
     index,
     goTo,
     isInDoubt,
+    hasAnswers: () => hasAnswers(props),
     confirm,
     startAfresh() {
       startAfresh(props);

@@ -65,8 +65,8 @@ test('a second student starts afresh, also in Present, and hands in only their o
   await expect(question).toBeHidden();
   await app.press('Present');
   await expect(question).toBeVisible();
-  await expect(app.group('Prediction')).toBeHidden();
   await app.press('Start afresh');
+  await expect(app.button('Exit')).toBeVisible();
   await answerBoth(app, 'Right');
   expect(stepsIn(await handIn(app, 'Student 2'))).toMatchObject([{ answer: 0 }, { answer: 0 }]);
   await expect(page.getByText('You predicted 2 of 2 correctly.')).toBeVisible();
@@ -97,6 +97,42 @@ test('earlier answers stay hidden until the reader chooses, also after a reload'
   await app.press('Continue');
   await page.reload();
   await expect(page.getByText('You predicted 1 of 1 correctly.')).toBeVisible();
+});
+
+test('Present keeps the step as the teacher has set it up', async ({ app, lab }) => {
+  await lab.open('lessons/gossip/1');
+  await app.press(RIGHT);
+  await app.picker('Lesson step').selectOption({ index: 4 });
+  const slider = app.page
+    .locator('.lesson-body')
+    .getByRole('slider', { name: /^(?!Time$)/ })
+    .first();
+  const before = await slider.getAttribute('aria-valuetext');
+  await slider.press('ArrowRight');
+  await expect(slider).not.toHaveAttribute('aria-valuetext', before!);
+  const moved = await slider.getAttribute('aria-valuetext');
+  await app.press('Present');
+  await app.press('Continue');
+  await expect(app.button('Exit')).toBeVisible();
+  await expect(slider).toHaveAttribute('aria-valuetext', moved!);
+});
+
+test('a double click on a correction removes nothing, and the offer to remove outlasts a reload', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await lab.open(linkTo(quiz('A')));
+  await app.press('Right');
+  await handIn(app, 'Studnet 1');
+  await app.input('Your name').fill('Student 1');
+  await app.press('Download result file');
+  await app.button('Correct the name').dblclick({ delay: 50 });
+  await page.reload();
+  await expect(page.getByText('You predicted 1 of 1 correctly.')).toBeVisible();
+  await expect(app.button('Remove my answers and name')).toBeVisible();
+  await app.input('Your name').fill('Student 2');
+  await expect(app.button('Remove my answers and name')).toBeHidden();
 });
 
 test('a student corrects her name, hands in with her id, and leaves nothing behind', async ({

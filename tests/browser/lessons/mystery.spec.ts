@@ -89,6 +89,19 @@ test('a shared case is practice for both sides, and survives a turn of the page'
   await expect(app.group('Still open').getByRole('button')).toHaveCount(6);
 });
 
+test('a link to a case waits until the reader has said whose the answers are', async ({ app, lab, page }) => {
+  await lab.open('lessons/find-the-cause/1');
+  await page.getByLabel('They make the same mistakes').check();
+  await page.getByRole('button', { name: /^Repair/ }).click();
+  await lab.open('lessons/find-the-cause/3?case=4');
+  await expect(app.group('Earlier answers')).toBeVisible();
+  expect(await page.evaluate(() => JSON.stringify(localStorage))).not.toContain('practiceSeed');
+  await page.reload();
+  await app.press('Start afresh');
+  await expect(page.locator('.lesson-body')).toContainText('Practice earns no mark.');
+  await expect(page.locator('.mystery-figures')).toHaveText(/This case 67\/s/);
+});
+
 test('an embed of 800 px leads to the causes, and opens the Playground in a tab', async ({
   app,
   address,

@@ -110,7 +110,8 @@ test('lesson steps play through on a laptop and a phone, and as slides', async (
       });
       if (page.viewportSize()?.width === PHONE.width) await switchScreen(page);
       await app.press('Present');
-      if (walked.some(({ step }) => step.prediction ?? step.challenge)) await app.press('Start afresh');
+      if (walked.some(({ step }) => step.prediction ?? step.challenge))
+        await app.group('Earlier answers').getByRole('button', { name: 'Start afresh' }).press('Enter');
       await walk(app, walked, (link) => expectSlide(page, link));
       await app.stopPresenting();
     });

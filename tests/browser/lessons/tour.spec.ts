@@ -333,7 +333,7 @@ test('in Present, Page Down shows a remedy after the answer, and a solution that
   await expect(app.group('Challenge')).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(app.group('Challenge')).toContainText('Solved.');
-  const stored = await page.evaluate(() => localStorage.getItem('murmuration.work.progress.whole-system'));
+  const stored = await page.evaluate(() => Object.values(localStorage).join());
   expect(stored).toContain('"sawSolution":"before solving"');
 });
 
