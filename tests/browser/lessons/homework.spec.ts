@@ -175,6 +175,14 @@ test('Download all leaves out an earlier learner and her programs, unless she is
   const program = page.getByRole('textbox', { name: /Program/ });
   await lab.open('lessons/programming');
   await program.pressSequentially('// First');
+  // In the Playground, the program gets a scenario, which holds its text once it has run.
+  await app.press('Your work');
+  await page.getByRole('dialog').locator('a[href*="draft="]').click();
+  await page.waitForFunction(() =>
+    Object.keys(localStorage).some((key) => key.startsWith('murmuration.work.scenario.exercise-')),
+  );
+  await lab.open('lessons/programming');
+  await app.press('Continue');
   await handIn(app, 'Student 1');
   await app.input('Your name').fill('Student 2');
   await app.press('Download result file');
@@ -183,11 +191,11 @@ test('Download all leaves out an earlier learner and her programs, unless she is
   await app.press('Your work');
   const own = readFileSync(await app.save('Download all'), 'utf8');
   expect(own).toContain('// Second');
-  expect(own).not.toMatch(/\/\/ First|Student 1/);
+  expect(own).not.toMatch(/\/\/ First|Student 1|"kind":"scenario"/);
   await expect(page.getByText(/The file leaves out “.*Student 1”/)).toBeVisible();
   await page.getByRole('checkbox', { name: /Student 1/ }).check();
   const all = readFileSync(await app.save('Download all'), 'utf8');
-  for (const text of ['// First', 'Student 1', '// Second']) expect(all).toContain(text);
+  for (const text of ['// First', 'Student 1', '// Second', '"kind":"scenario"']) expect(all).toContain(text);
 });
 
 test('code that was only typed is back in its lesson after a crash', async ({ app, lab, page }) => {

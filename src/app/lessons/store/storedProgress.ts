@@ -87,10 +87,11 @@ export function currentLearner(key: string): string {
   return next ?? formerLearnerId(key, count);
 }
 
-/** A learner's progress and the programs of their exercises, also if they are deleted. */
+/** A learner's progress and the programs of their exercises with their scenarios, also if they are deleted. */
 export const listItemsOf = (learner: string): WorkItem[] =>
   [...itemStore.getState().values()].filter(
-    ({ kind, id, owner }) => (kind === 'progress' ? id : owner) === learner,
+    ({ kind, id }) =>
+      (kind === 'progress' ? id : kind !== 'lesson' && findItem('program', id)?.owner) === learner,
   );
 
 /** Reads the current learner's work, and gives the next one an id. It rejects, so that they cannot pass for new. */
