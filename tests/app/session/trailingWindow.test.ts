@@ -75,3 +75,16 @@ it('recovers the share of optimal choices in each interval from a real recording
   expect((recent * choices) / 100).toBeCloseTo(Math.round((recent * choices) / 100), 4);
   expect(windowedSeries(run, 'environment.regret', { seconds: 5 })).toBeNull();
 });
+
+it('ends the line of a time per piece of work one window after the last piece', () => {
+  const run = observe([batch(20, 1), [], [], []]);
+  const leavesOut = { metric: 'unserved', clause: 'of requests fail' };
+  expect(plot(run, 1)).toEqual([NaN, 1, 1, 1, 1]);
+  expect(plot({ ...run, metrics: [{ ...run.metrics[0], leavesOut }] }, 1)).toEqual([NaN, 1, NaN, NaN, NaN]);
+});
+
+it('keeps a share at 100% while overdue work is served after all', () => {
+  // Of 20 requests, 10 are overdue. They are then served, and so are 10 more.
+  const { metrics, series } = observe([[...batch(10, 100), ...batch(10, 0)], batch(10, 200)]);
+  expect(plot({ metrics: [{ ...metrics[0], countsOverdue: true }], series }, 1)).toEqual([NaN, 50, 100]);
+});

@@ -171,7 +171,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
     read: (state, host, values) =>
       unservedPercent({
         served: state.complete,
-        failed: state.answered - state.complete + state.refused,
+        failed: state.answered - state.complete,
         open: values.arrivals === 'one' ? 0 : state.open.size,
         overdue: countOverdue(state, host, values),
       }),

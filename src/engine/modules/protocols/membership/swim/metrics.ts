@@ -63,7 +63,7 @@ export const metrics: readonly Metric<SwimState, Values>[] = [
     label: 'Crashes not known to all',
     short: 'Not known to all',
     unit: '%',
-    help: 'Percentage of crashes that some running member has not marked dead.',
+    help: 'Percentage of crashes that some live member has not marked dead.',
     better: 'less',
     sinceStartOnly: true,
     read: ({ counts }) => missingPercent(counts.disseminationTime, counts.crashes),
