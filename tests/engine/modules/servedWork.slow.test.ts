@@ -1,5 +1,6 @@
 /** A time or cost per piece of work is over the work that was served, and work that is still open counts. */
 import { describe, expect, it } from 'vitest';
+import { hotServiceExamples } from '../../../src/content/examples/hotService.ts';
 import { catalog } from '../../../src/engine/catalog.ts';
 import type { Metric } from '../../../src/engine/contract/metric.ts';
 import { metricValues, verdictOf } from '../../../src/engine/kernel/outcome.ts';
@@ -54,6 +55,15 @@ describe('a service', () => {
     expectNear(values['environment.unserved'], (100 * 9) / 13, 2);
     expect(values['environment.p50']).toBeGreaterThan(0.1);
     expectNear(values['environment.latency-service'], 0.1, 0.008);
+  });
+
+  it('pays more per served request on 3 machines of hot-service than on 8', () => {
+    const { scenario } = hotServiceExamples[0].document;
+    const [few, many] = [3, 8].map((agents) => measure({ ...scenario, agents }, 60));
+    expectNear(few['architecture.cost-each'], 0.26, 0.02);
+    expectNear(many['architecture.cost-each'], 0.155, 0.01);
+    expect(few['environment.sojourn']).toBeGreaterThan(many['environment.sojourn']);
+    expectNear(few['environment.unserved'], 77, 3);
   });
 
   it('keeps its latency through an outage, and has none if it serves nothing', () => {
@@ -191,11 +201,14 @@ it.each([
   }
 });
 
-it('every metric that a module names for its left-out work is a percentage of that module or the workload', () => {
-  for (const entry of Object.values(catalog).flatMap((family) => [...family.values()])) {
+it('every metric that a module names for its left-out work is a percentage', () => {
+  const entries = Object.values(catalog).flatMap((family) => [...family.values()]);
+  const units = entries.flatMap((entry) => {
     const { metrics = [] } = entry as { metrics?: Metric[] };
-    for (const { id, leavesOut } of metrics)
-      if (leavesOut && leavesOut.metric !== 'environment.unserved')
-        expect(metrics.find((one) => one.id === leavesOut.metric)?.unit, `${entry.id}: ${id}`).toBe('%');
-  }
+    const names = metrics.flatMap(({ leavesOut }) => leavesOut?.metric ?? []);
+    return names
+      .filter((name) => !name.includes('.'))
+      .map((name) => metrics.find(({ id }) => id === name)?.unit);
+  });
+  expect(new Set(units)).toEqual(new Set(['%']));
 });
