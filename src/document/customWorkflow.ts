@@ -71,7 +71,7 @@ function findAssumption({ nodes }: Workflow): string | undefined {
   const copied = Object.values(nodes).find((node) => node.accuracy !== undefined && hasCopies(node));
   const isChecked = Object.values(nodes).some(({ check }) => check);
   if (isChecked && copied?.work === 'total')
-    return 'Assumes that parts fail independently, so only a wrong one is redone. That flatters wide, reviewed teams.';
+    return 'Assumes parts fail independently, so only a wrong one is redone. That flatters wide teams.';
   return isChecked || copied
     ? 'Assumes that attempts at one task fail independently, apart from its difficulty.'
     : undefined;

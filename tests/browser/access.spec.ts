@@ -133,6 +133,7 @@ test('a screen reader hears the unit of a workflow node’s field', { tag: '@all
   page,
 }) => {
   await playground.openExample('strong-model');
+  await page.getByText('Roles', { exact: true }).click();
   await page.getByRole('button', { name: 'Planner', exact: true }).click();
   const field = page.getByRole('textbox', { name: 'Failure rate', exact: true });
   await expect(field).toHaveAccessibleDescription('%');

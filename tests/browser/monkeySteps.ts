@@ -62,7 +62,6 @@ const editors = [
   ['scale-free-gossip', 'Edit network'],
   ['q-learning', 'Edit map'],
   ['prisoners-dilemma', 'Edit matrix'],
-  ['strong-model', 'Reviewer'],
   ['partition', 'Schedule'],
 ];
 

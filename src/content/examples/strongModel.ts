@@ -101,7 +101,7 @@ export const strongModelExamples = defineExamples([
     title: 'A model for each role',
     question: 'Which role deserves the strong model?',
     description:
-      'Workers divide one job, and a reviewer sends wrong parts back. All rates are assumed: enter your own.',
+      'Workers divide one job, and a reviewer sends wrong parts back. All rates are assumed: enter your own under Roles.',
     summary:
       'The reviewer, if the parts are small enough for a cheap retry to succeed. Otherwise the workers.',
     answer: { word: wordRoles, why: explainRoles, metrics: [COST, OUT_OF_RETRIES, UNNOTICED] },

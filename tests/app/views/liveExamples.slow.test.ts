@@ -28,6 +28,7 @@ const MOMENTS = range(0.13, 12, 0.37);
 
 const WITHOUT_AGENTS: Record<string, string> = {
   'rate-limit': 'Its lanes are the calls of a workflow.',
+  'strong-model': 'Its nodes are the steps of a workflow, and a click edits them.',
   'workflow-patterns': 'Its nodes are the steps of a workflow, and a click edits them.',
 };
 

@@ -77,7 +77,7 @@ test('a pasted team gets its success from the table of roles', async ({ playgrou
   await expect(page.getByText(/success is (79|80|81|82)%/).first()).toBeVisible();
   for (const name of ['Success', 'Cost per success', 'Time per run']) await expect(dots(name)).toBeVisible();
   await expect(page.getByText('One agent', { exact: true })).toHaveCount(3);
-  await expect(page.getByText(/^Assumes that parts fail independently/)).toBeVisible();
+  await expect(page.getByText(/^Assumes parts fail independently/)).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeVisible();
 
   await playground.click('Undo');

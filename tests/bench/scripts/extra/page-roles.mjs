@@ -32,6 +32,7 @@ await withBrowser(async (bench) => {
     await page.goto(`${bench.address}#playground?example=strong-model`);
     await page.getByRole('textbox', { name: 'Width' }).fill(String(width));
     await page.keyboard.press('Enter');
+    await page.getByText('Roles', { exact: true }).click();
     const field = page.getByRole('textbox', { name: 'Worker: Accuracy, cheap' });
     const latencies = [];
     for (const accuracy of ACCURACIES) {
