@@ -11,6 +11,8 @@ import { catalog } from '../../helpers/demos.ts';
 import { findExample } from './tweaks.ts';
 
 const CARD_FRAME = { live: 1, curves: 1 };
+/** Compared workflows with rates plot cost per success in the time chart's place. */
+const RATED_FRAME = { live: 0, curves: 2 };
 const crashes = { agents: 8, faults: [{ id: 'crash' }] };
 
 function openDemo(id: string, subject: 'learner' | 'protocol' = 'learner'): PlaygroundDocument {
@@ -33,7 +35,9 @@ it('gives every example with a curve the same frame, also after a change of modu
   expect(documents.length).toBeGreaterThan(50);
   for (const opened of documents)
     for (const document of [opened, change(opened, { topology: { id: 'torus' } })])
-      expect(planFrame(catalog, document, true, opened), opened.example).toEqual(CARD_FRAME);
+      expect(planFrame(catalog, document, true, opened), opened.example).toEqual(
+        opened.example === 'strong-model' ? RATED_FRAME : CARD_FRAME,
+      );
 });
 
 it('shows all charts of a demo once the user has chosen one', () => {
