@@ -29,7 +29,7 @@ export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { i
   const labelId = useId();
   return (
     <div className="button-row" data-path={path}>
-      <span id={labelId}>
+      <span id={labelId} className="button-row-label">
         {label}
         {!chosen && <span className="muted"> · custom</span>}
       </span>
