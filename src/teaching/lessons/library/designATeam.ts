@@ -71,7 +71,7 @@ export const designATeam: BuiltInLesson = {
           goals: [solved(11), failed(15), cost(70)],
           hint: 'Which models fail rarely enough, and how many of them can you pay for? Then look for the architecture that spares them the context.',
           explanation:
-            'When cases cross specialties, specialists need the whole context too. An orchestrator’s briefing spares it, and one lead can keep up with so few workers. Only strong models that share their notes fail rarely enough.',
+            'Specialists would need the whole context for most cases. A lead’s briefing spares it, and only strong models that share fail rarely enough.',
           solution: {
             set: {
               agents: 16,
@@ -95,7 +95,7 @@ export const designATeam: BuiltInLesson = {
           goals: [solved(17), failed(21), cost(130)],
           hint: 'Notes go stale here. Which way of learning drops one soonest, and which models then find the new method? “Checks” help too.',
           explanation:
-            '“Switch” drops a stale note at its first failure, while a score remembers the old successes. Strong models soon guess the new method, and checks keep the lies out. Specialists save context without waiting for one lead.',
+            '“Switch” drops a stale note at once, and strong models soon find the new method. Checks stop the lies, and specialists save context.',
           solution: {
             set: {
               'environment.roles': 'specialists',
@@ -119,7 +119,7 @@ export const designATeam: BuiltInLesson = {
           goals: [solved(28), cost(64)],
           hint: 'Which models buy the most hands? Then ask how an agent gets its notes back after a crash.',
           explanation:
-            'Jobs never cross specialties, so specialists carry almost no context, and cheap ones buy the most work. A crash wipes an agent’s notes, but “Standby” keeps them, and shared reports soon refill them.',
+            'Cheap specialists need almost no context here. A crash wipes their notes, but “Standby” keeps them, and reports refill them.',
           solution: {
             set: {
               agents: 64,
@@ -140,7 +140,7 @@ export const designATeam: BuiltInLesson = {
           goals: [solved(23), failed(25), cost(90)],
           hint: 'Watch where the tasks pile up under each architecture. Then cut the reading.',
           explanation:
-            'A surge swamps the few specialists of its kind while the rest wait, and one lead briefs at most 20 tasks a second. Generalists all help with it. So many can share their scores only in bundles.',
+            'A surge swamps its few specialists, and one lead briefs at most 20 tasks a second. Generalists all help, if their reports come in bundles.',
           solution: { set: { agents: 48, 'environment.models': 'mixed', ...teamTalk.hub } },
         },
         notes:
