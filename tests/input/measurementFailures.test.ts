@@ -66,6 +66,27 @@ describe('a service that refuses all but 400 requests a second', () => {
   });
 });
 
+it.each([
+  ['failed', '0 0 1 1'],
+  ['failed_operations', '0 3 14 41'],
+  ['requests,errors,error_rate', '5880,0,0 11400,11,0.1 21000,42,0.2 31200,250,0.8'],
+  ['status', 'NOERROR NOERROR NOERROR NOERROR'],
+])('reads a healthy load test as it stands, beside %s', (names, cells) => {
+  const points = ['10,98', '20,190', '40,350', '80,520'];
+  const rows = points.map((point, i) => [point, cells.split(' ')[i]]);
+  expect(read(toCsv(`users,rps,${names}`, rows)).curves).toEqual([`: ${points.join(' ')}`]);
+});
+
+it('asks before it takes failures out of an LLM server’s request throughput, which has none', () => {
+  const text = 'max_concurrency,completed,failed,request_throughput\n1,100,0,1.1\n2,100,0,2.1\n4,70,30,3.7';
+  expect(answersTo(text).at(-1)).toBe(': 1,1.1 2,2.1 4,3.7');
+});
+
+it('asks whether a run that did not pass broke off', () => {
+  const text = 'agents,time_s,result\n1,107,pass\n2,57,pass\n4,32,pass\n8,19,pass\n8,21,fail';
+  expect(answersTo(text)).toEqual([': 1,107 2,57 4,32', ': 1,107 2,57 4,32 8,19 8,21']);
+});
+
 it('names a corrected rate of work, so that either answer can be given', () => {
   const rows = [1, 2, 4, 8].map((n) => [n, 10 * n, n < 8 ? 0 : 40, n < 8 ? 10 : 20]);
   expect(answersTo(toCsv('agents,tasks,failed,time_s', rows))).toEqual([

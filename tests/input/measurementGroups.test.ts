@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { Chance } from '../../src/engine/math/chance.ts';
 import { kindFromName } from '../../src/input/measurements/names.ts';
-import { readingOf } from '../../src/input/measurements/question.ts';
+import { OpenQuestion, readingOf } from '../../src/input/measurements/question.ts';
 import { questionOf, read, toCsv } from './measurementHelpers.ts';
 
 describe('two systems, three times apart', () => {
@@ -51,6 +51,21 @@ describe('two unlabelled systems with one run each, which part as they grow', ()
   it('are pooled if the table numbers them as repeats', () => {
     expect(read(toCsv('threads,tps,seed', rows)).curves).toHaveLength(1);
   });
+});
+
+it.each([2, 3])('seldom takes %i unnumbered repeats with 30%% noise for two systems', (repeats) => {
+  const chance = new Chance(1, 'noise');
+  const refused = Array.from({ length: 100 }).filter(() => {
+    const rows = [1, 2, 4, 8].flatMap((n) =>
+      Array.from({ length: repeats }, () => [n, (100 * n * Math.exp(chance.normal(0, 0.3))).toFixed(1)]),
+    );
+    try {
+      return !read(toCsv('threads,tps', rows));
+    } catch (error) {
+      return error instanceof OpenQuestion;
+    }
+  });
+  expect(refused.length).toBeLessThan(10);
 });
 
 it('separates curves that cross, by a gap that drifts', () => {
@@ -120,6 +135,11 @@ describe('a time limit', () => {
     const [yes, no] = questionOf(times(list)).answers.map((answer) => read(times(list), readingOf(answer)));
     expect(yes).toMatchObject({ kind: 'time', curves: [finished] });
     expect(no.curves[0].split(' ')).toHaveLength(1 + list.split(' ').length);
+  });
+
+  it('is not seen in a first size that two systems share', () => {
+    const text = 'system,threads,seconds\na,1,84.3\na,2,45.1\na,4,25.7\nb,1,84.3\nb,2,43.9\nb,4,22.8';
+    expect(read(text).curves).toEqual(['a: 1,84.3 2,45.1 4,25.7', 'b: 1,84.3 2,43.9 4,22.8']);
   });
 
   it('is not seen in a peak, or in times that are all round', () => {

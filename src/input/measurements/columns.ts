@@ -28,7 +28,7 @@ const DECISIVE_SPAN = 30;
 /** Up to this factor, the two ratios differ only by rounding. */
 const EQUAL_SPAN = 1.001;
 const CUT_OFF =
-  /time[d_ -]*out|time.?limit|not finish|out.of.memory|killed|crash|abort|segfault|cancel|(?<!no.)(?:fail|error|exception)|^[>≥]|^(?:t\/?o|tle|dnf|oom|err|hung|inf|∞)$/i;
+  /time[d_ -]*out|time.?limit|not finish|out.of.memory|killed|crash|abort|segfault|cancel|(?<!\b(?:no|0|without).?)(?:fail|error|exception)|^[>≥]|^(?:t\/?o|tle|dnf|oom|err|hung|inf|∞)$/i;
 
 const isBlank = (cell: string): boolean => isMissing(cell) || /^[-–—]+$/.test(cell);
 

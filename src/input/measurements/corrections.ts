@@ -5,7 +5,13 @@
 import { greatest } from 'd3';
 import { quote } from '../report.ts';
 import type { TableChoice } from './choose.ts';
-import { findLostRows, type LostRows, MAX_FAILED_SHARE } from './failedRuns.ts';
+import {
+  findLostRows,
+  holdsVerdicts,
+  listMarkedRows,
+  type LostRows,
+  MAX_FAILED_SHARE,
+} from './failedRuns.ts';
 import { findFailedShare } from './failedShare.ts';
 import { isRequestRateName, isSucceededName, kindOf } from './names.ts';
 import { OpenQuestion } from './question.ts';
@@ -36,13 +42,23 @@ export function findUncorrected({ columns }: MeasurementTable, y = ''): string |
 /** Something that the table shows about some runs. */
 type Suspicion = LostRows & Pick<Correction, 'sign' | 'isSure'>;
 
-/** A run without a value beside repeats that have one may have crashed. */
+/** A run without a value beside repeats that have one may have crashed. Gaps at every point are the table's layout. */
 function suspectGaps(table: MeasurementTable, reading: Reading): Suspicion | undefined {
   const { y } = reading;
   const gaps = valuesOf(table, y).flatMap((value, row) => (value === null ? row : []));
   const lost = findLostRows(table, reading, gaps);
   const sign = `Some runs have no ${quote(y)}. If they failed, their repeats are only the lucky ones.`;
-  return lost.rows.size > 0 && !detailOf(table, y).role ? { ...lost, sign, isSure: false } : undefined;
+  const isPartial = lost.rows.size > 0 && lost.rows.size + gaps.length < table.rows.length;
+  return isPartial && !detailOf(table, y).role ? { ...lost, sign, isSure: false } : undefined;
+}
+
+function suspectVerdicts(table: MeasurementTable, reading: Reading): Suspicion | undefined {
+  const { y, kind, group = [] } = reading;
+  const name = table.columns.find((one) => !group.includes(one) && holdsVerdicts(table, one));
+  if (name === undefined || kind === 'score') return undefined;
+  const lost = findLostRows(table, reading, listMarkedRows(table, name));
+  const sign = `By ${quote(name)}, some runs failed. If they broke off, their ${quote(y)} is no result.`;
+  return lost.rows.size > 0 ? { ...lost, sign, isSure: false } : undefined;
 }
 
 interface Failures {
@@ -79,6 +95,7 @@ export function findCorrection(table: MeasurementTable, reading: Reading): Corre
       !netShares && { ...findLostRows(table, reading, failures.rows), sign: failures.sign, isSure: false },
     findTimeLimit(table, reading),
     suspectGaps(table, reading),
+    suspectVerdicts(table, reading),
   ].flatMap((one) => one || []);
   if (!netShares && suspicions.length === 0) return undefined;
 

@@ -2,8 +2,14 @@
 import { groups, sort } from 'd3';
 import { listSome } from '../report.ts';
 import { type Column, saysCutOff } from './columns.ts';
-import { isEndingName, isFailureFlagName, kindFromName } from './names.ts';
-import { type ColumnDetail, detailOf, type MeasurementTable, type Reading, valuesOf } from './table.ts';
+import {
+  isEndingName,
+  isFailureFlagName,
+  isRequestCountName,
+  isRequestRateName,
+  kindFromName,
+} from './names.ts';
+import { detailOf, type MeasurementTable, type Reading, valuesOf } from './table.ts';
 
 /** Up to this share of a point's runs or requests may fail, and the rest still stand for it. */
 export const MAX_FAILED_SHARE = 0.05;
@@ -12,16 +18,16 @@ export const MAX_FAILED_SHARE = 0.05;
 const isFailureCode = (code: number): boolean => code !== 0 && (code < 200 || code >= 400 || code === 255);
 
 /** Whether a value of this column says that its run failed. Undefined if the column says nothing of the kind. */
-function chooseFailureTest(
-  name: string,
-  { categories, role }: ColumnDetail,
-  values: readonly (number | null)[],
-): ((value: number) => boolean) | undefined {
+function chooseFailureTest(table: MeasurementTable, name: string): ((value: number) => boolean) | undefined {
+  const { categories, role } = detailOf(table, name);
+  const values = valuesOf(table, name);
   if (role) return undefined;
   if (isFailureFlagName(name)) {
     if (categories) return (value) => /^(?:true|yes)$/i.test(categories[value]);
-    // Larger numbers count requests within a run.
-    return values.every((value) => !value || value === 1) ? Boolean : undefined;
+    // Larger numbers count requests within a run, and so does a "failed" of 1 in a load test.
+    const isLoadTest = table.columns.some((other) => isRequestCountName(other) || isRequestRateName(other));
+    const isCount = (isLoadTest && /^failed$/i.test(name)) || values.some((value) => value && value !== 1);
+    return isCount ? undefined : Boolean;
   }
   if (!isEndingName(name)) return undefined;
   if (categories) return (value) => saysCutOff(categories[value]);
@@ -32,10 +38,13 @@ function chooseFailureTest(
 
 /** The rows that a column such as "status" or "timed_out" marks as failed. */
 export function listMarkedRows(table: MeasurementTable, name: string): number[] {
-  const values = valuesOf(table, name);
-  const isFailure = chooseFailureTest(name, detailOf(table, name), values);
-  return values.flatMap((value, row) => (value !== null && isFailure?.(value) ? row : []));
+  const isFailure = chooseFailureTest(table, name);
+  return valuesOf(table, name).flatMap((value, row) => (value !== null && isFailure?.(value) ? row : []));
 }
+
+/** A "fail" beside "pass" may be a wrong answer from a run that finished, so the user is asked about it. */
+export const holdsVerdicts = (table: MeasurementTable, name: string): boolean =>
+  detailOf(table, name).categories?.every((word) => /^(?:pass|fail)(?:ed)?$/i.test(word)) ?? false;
 
 export interface LostRows {
   rows: ReadonlySet<number>;
@@ -75,7 +84,9 @@ export function withoutFailedRuns(
   const { x, y, group = [] } = reading;
   const marks = new Map(columns.map(({ name }) => [name, listMarkedRows(table, name)]));
   // A user who groups by such a column wants to see the failed runs.
-  const marked = [...marks].flatMap(([name, rows]) => (group.includes(name) ? [] : rows));
+  const marked = [...marks].flatMap(([name, rows]) =>
+    group.includes(name) || holdsVerdicts(table, name) ? [] : rows,
+  );
   return columns.map((column) => {
     const { name, unit, values, categories, cutOff = [] } = column;
     const kind = name === y ? reading.kind : kindFromName(name, unit);

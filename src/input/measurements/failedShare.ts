@@ -6,6 +6,7 @@ import {
   isFailedWorkName,
   isPerTime,
   isRequestCountName,
+  isShareName,
   isSucceededName,
   kindOf,
 } from './names.ts';
@@ -25,7 +26,8 @@ export interface FailedShare {
   shares: number[];
 }
 
-const isShareName = (name: string): boolean => /%|rat(?:e|io)|share|frac|pct|percent|availab/i.test(name);
+/** A rounded share lies within this part of the exact one. */
+const ROUNDING = 0.1;
 
 /** A share may be written from 0 to 1, or in percent. */
 function readShares(table: MeasurementTable, name: string): (number | null)[] {
@@ -74,5 +76,11 @@ export function findFailedShare(table: MeasurementTable, reading: Reading): Fail
   );
   // A count and a share often describe the same failures, so the columns are not added up.
   const worst = ({ shares }: FailedShare): number => max(shares, (share) => share || undefined) ?? 0;
-  return greatest(found, worst);
+  // A small percentage without its sign reads as a fraction, unless another column gives it away.
+  const isMisread = (one: FailedShare): boolean =>
+    found.some((other) => Math.abs(worst(one) / (100 * worst(other)) - 1) < ROUNDING);
+  return greatest(
+    found.filter((one) => !(isShareName(one.name) && isMisread(one))),
+    worst,
+  );
 }

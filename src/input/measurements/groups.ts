@@ -18,8 +18,6 @@ const MAX_CHANCE = 0.01;
 /** Up to this share of the values may be 0 or less, and the others still be compared by their ratios. */
 const MAX_FAILED_SHARE = 0.2;
 const MAX_OFFERED_COLUMNS = 4;
-/** Two or three noisy runs often lie far apart, so it takes more to doubt a table that numbers them as repeats. */
-const MIN_CLUSTERED_ROWS = { numbered: 4, other: 2 };
 
 interface Candidate {
   name: string;
@@ -171,10 +169,9 @@ export function chooseGroups(
     ({ name, column }) =>
       (isSeedName(name) || isRepeatName(name)) && cross(pools, column).count === table.rows.length,
   );
-  const minRows = MIN_CLUSTERED_ROWS[areNumbered ? 'numbered' : 'other'];
   const isMixture =
     isSpeed(table, y) &&
     observed.areLogarithms &&
-    formsClusters(observed.values, observed.restrict(pools), minRows);
+    formsClusters(observed.values, observed.logSizes, observed.restrict(pools), areNumbered);
   return isMixture ? { group, question: askAboutClusters(y, group, differing) } : { group };
 }

@@ -1,5 +1,5 @@
 /** Tests whether a column explains the scatter between the rows of a pool, which would otherwise count as repeats. */
-import { groups, least, max, pairs } from 'd3';
+import { groups, least, max, mean, pairs } from 'd3';
 import { incompleteBeta } from '../incompleteBeta.ts';
 
 /** A division of the rows into `count` parts. `of` has each row's part, numbered from 0. */
@@ -106,19 +106,57 @@ const CLUSTER_FACTOR = 1.5;
 const MIN_CLUSTERED_POOLS = 2;
 /** Two systems may do alike at the small sizes, so this share of the pools suffices. */
 const MIN_CLUSTERED_SHARE = 0.5;
+/** With fewer rows, noise alone often parts a pool into two clusters. */
+const MIN_CLUSTERED_ROWS = 4;
+/** A steady gap is this many standard errors wide. The widest gap within noise is a few. */
+const STEADY_GAP = 10;
 
-/** Whether one gap between the logarithms is large, and wider than the clusters on both sides together. */
-function isClustered(logs: readonly number[]): boolean {
+/** The widest gap between the logarithms of a pool. */
+interface Gap {
+  gap: number;
+  /** It is large, and wider than the clusters on both sides together. */
+  isClear: boolean;
+}
+
+function findGap(logs: readonly number[]): Gap {
   const sorted = logs.toSorted((a, b) => a - b);
   // Among enough rows, a single outlier makes no cluster.
   const gap = max(pairs(sorted.length > 3 ? sorted.slice(1, -1) : sorted, (a, b) => b - a)) ?? 0;
   const width = sorted[sorted.length - 1] - sorted[0] - gap;
-  return gap > Math.log(CLUSTER_FACTOR) && gap > width;
+  return { gap, isClear: gap > Math.log(CLUSTER_FACTOR) && gap > width };
 }
 
-/** Whether the logarithms of many pools with `minRows` or more fall into two distant clusters. */
-export function formsClusters(logs: readonly number[], pools: Partition, minRows: number): boolean {
-  const repeated = groups(logs, (_, row) => pools.of[row]).filter(([, own]) => own.length >= minRows);
-  const clustered = repeated.filter(([, own]) => isClustered(own)).length;
-  return clustered >= Math.max(MIN_CLUSTERED_POOLS, MIN_CLUSTERED_SHARE * repeated.length);
+const areManyClear = (gaps: readonly Gap[]): boolean =>
+  gaps.filter(({ isClear }) => isClear).length >=
+  Math.max(MIN_CLUSTERED_POOLS, MIN_CLUSTERED_SHARE * gaps.length);
+
+/** The gap between two systems follows a line over the sizes, whereas that between noisy runs jumps about. */
+function areSteady(gaps: readonly (Gap & { size: number })[]): boolean {
+  const all = partition(gaps.map(() => 0));
+  const [widths, sizes] = [gaps.map(({ gap }) => gap), gaps.map(({ size }) => size)].map((values) =>
+    subtractMeans(values, all),
+  );
+  const freedom = gaps.length - 2;
+  const error = Math.sqrt(sumOfSquares(subtractFit(widths, all, (row) => sizes[row]))) / freedom;
+  const clear = mean(gaps, ({ gap, isClear }) => (isClear ? gap : undefined)) ?? 0;
+  return freedom > 0 && clear > STEADY_GAP * error;
+}
+
+/**
+ * Whether the logarithms of many pools fall into two distant clusters. Pools of two or three rows count only if their
+ * gap is steady, and the table does not number them as repeats.
+ */
+export function formsClusters(
+  logs: readonly number[],
+  sizes: readonly number[],
+  pools: Partition,
+  areNumbered: boolean,
+): boolean {
+  const gaps = groups(logs.keys(), (row) => pools.of[row])
+    .filter(([, rows]) => rows.length > 1)
+    .map(([, rows]) => ({ ...findGap(rows.map((row) => logs[row])), size: sizes[rows[0]], rows }));
+  return (
+    areManyClear(gaps.filter(({ rows }) => rows.length >= MIN_CLUSTERED_ROWS)) ||
+    (!areNumbered && areManyClear(gaps) && areSteady(gaps))
+  );
 }

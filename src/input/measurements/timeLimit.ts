@@ -59,8 +59,10 @@ export function findTimeLimit(table: MeasurementTable, reading: Reading): TimeLi
   const isCommonest = rollups(others, ({ length }) => length, Number).every(
     ([, count]) => count < capped.length,
   );
-  // One size may always take equally long, and coarse times often repeat.
-  if (!(isAtSeveralPoints ? isCommonest || isRoundest : isFarRounder)) return undefined;
+  const isAtSeveralSizes = new Set(capped.map((row) => sizes[row])).size > 1;
+  // One size may always take equally long, also for several systems, and coarse times often repeat.
+  const isSuspect = isAtSeveralPoints ? isRoundest || (isAtSeveralSizes && isCommonest) : isFarRounder;
+  if (!isSuspect) return undefined;
 
   const lost = findLostRows(table, reading, capped);
   const curves = groups(
