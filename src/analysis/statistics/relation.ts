@@ -41,8 +41,19 @@ export const relateSeeds = (
 export const isLead = (relation: Relation): boolean => relation === 'ahead' || relation === 'behind';
 
 /**
- * Every lead allows for about one slider's comparisons (Bonferroni's correction). The number is fixed, so that a
- * setting has the same verdict on every track and in every sentence.
+ * One of many `comparisons` leads by chance, so a lead must also hold when its 95% interval, which has `freedom` degrees
+ * of freedom, is widened for their number (Bonferroni's correction).
+ */
+export function relateAmong(comparisons: number, gap: Estimate, freedom: number, margin: number): Relation {
+  const relation = relate(gap, margin);
+  if (!isLead(relation)) return relation;
+  const widening = quantile95(freedom, comparisons) / quantile95(freedom);
+  return relate({ mean: gap.mean, half: widening * gap.half }, margin);
+}
+
+/**
+ * A lead between outcomes allows for about one slider's comparisons. The number is fixed, so that a setting has the
+ * same verdict on every track and in every sentence.
  */
 const COMPARISONS = 7;
 
@@ -70,10 +81,7 @@ export function compareOutcomes(a: Outcomes, b: Outcomes, rules: Tolerance): Rel
   const margin = usesRatio
     ? Math.log(1 + RELATIVE_MARGIN)
     : (rules.margin ?? defaultMargin(meanOf(a), meanOf(b), isPercent));
-  const relation = relate(gap, margin);
-  if (!isLead(relation)) return relation;
+  const relation = relateAmong(COMPARISONS, gap, freedom, margin);
   // A chart shows the means, which a lead must not contradict.
-  if (gap.mean * (meanOf(a) - meanOf(b)) <= 0) return 'unknown';
-  const widening = quantile95(freedom, COMPARISONS) / quantile95(freedom);
-  return relate({ mean: gap.mean, half: widening * gap.half }, margin);
+  return isLead(relation) && gap.mean * (meanOf(a) - meanOf(b)) <= 0 ? 'unknown' : relation;
 }

@@ -1,6 +1,5 @@
 /** Compares a group of runs with the baseline group in score, cost, tokens and time, and puts the result in words. */
-import { isLead, PERCENT_MARGIN, type Relation, relate } from '../../../analysis/statistics/relation.ts';
-import { quantile95 } from '../../../analysis/statistics/tDistribution.ts';
+import { isLead, PERCENT_MARGIN, type Relation, relateAmong } from '../../../analysis/statistics/relation.ts';
 import { formatScore } from '../display.ts';
 import { type Difference, estimateDifference, type Measure, MIN_SAMPLE } from './estimates.ts';
 import type { Run, ScoreDirection } from './runs.ts';
@@ -32,15 +31,10 @@ const RESOURCES = [
   ['seconds', 'time'],
 ] as const;
 
-/**
- * The interval is widened for the number of `comparisons` (Bonferroni's correction), since one of many groups leads by
- * chance. It need not be centred on the mean. `margin` is the largest difference that does not matter.
- */
-function relationOf({ n, mean, low, high }: Difference, comparisons: number, margin = 0): Relation {
+/** The interval need not be centred on the mean. `margin` is the largest difference that does not matter. */
+function relationOf({ n, low, high }: Difference, comparisons: number, margin = 0): Relation {
   if (n < MIN_SAMPLE || low === null || high === null) return 'unknown';
-  const widening = quantile95(n - 1, comparisons) / quantile95(n - 1);
-  const centre = mean + widening * ((low + high) / 2 - mean);
-  return relate({ mean: centre, half: (widening * (high - low)) / 2 }, margin);
+  return relateAmong(comparisons, { mean: (low + high) / 2, half: (high - low) / 2 }, n - 1, margin);
 }
 
 const shareOf = ({ runs }: RunGroup, test: (run: Run) => boolean): number =>
