@@ -113,6 +113,10 @@ describe('the column of scores', () => {
     expect(successOf(summarize(text, 'useful'))).toEqual({ w2: 0.4 });
   });
 
+  it('may be a loss, which another column of numbers does not displace', () => {
+    expect(() => summarize(table('id,loss,difficulty'))).toThrow(UnclearScoreColumn);
+  });
+
   it('says by its name whether less is better', () => {
     expect(summarize(table('id,attempt,hallucinated')).grouping.scoreDirection).toBe('lower');
   });

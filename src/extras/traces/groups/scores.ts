@@ -1,6 +1,6 @@
 /** Reads the scores of runs from a table that the user supplies. `matchScores.ts` finds the run of each row. */
 import { isSettingName } from '../../../input/attempts/columnKinds.ts';
-import { isSeedName, kindFromName } from '../../../input/measurements/names.ts';
+import { isLossName, isSeedName, kindFromName } from '../../../input/measurements/names.ts';
 import { cleanCell, columnKey } from '../../../input/delimited.ts';
 import type { CellTable } from '../../../input/tables/cells.ts';
 import { parseQuantity } from '../../../input/tables/quantity.ts';
@@ -66,9 +66,11 @@ export class UnclearScoreColumn extends RangeError {
   }
 }
 
-/** Not the number of a repeat, a setting, or a measurement such as a time. */
+/** Not the number of a repeat, a setting, or a measurement such as a time. A loss or an error rate may be a score. */
 const mayNameScore = (name: string): boolean =>
-  !isSeedName(name) && !isSettingName(name) && (kindFromName(name) ?? 'score') === 'score';
+  !isSeedName(name) &&
+  !isSettingName(name) &&
+  ((kindFromName(name) ?? 'score') === 'score' || isLossName(name));
 
 /** A column with a usual name, or the one that the user `named`, or else the only one that can hold scores. */
 function findScoreColumn({ names, rows, hasHeader }: CellTable, idColumn: number, named = ''): number {

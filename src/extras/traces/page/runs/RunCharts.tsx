@@ -25,10 +25,17 @@ interface RunChartProps extends FigureProps {
   groups: readonly GroupSummary[];
 }
 
+const isMeasured = ({ dollars, tokens, seconds }: GroupSummary): boolean =>
+  Boolean(dollars ?? tokens ?? seconds);
+
+/** The legend says why a group has no points. */
+const labelOf = (group: GroupSummary): string =>
+  !isMeasured(group) && group.failureRate === 1 ? `${group.name} (all failed)` : group.name;
+
 /** The resources that every group records, with the best measure of cost first. A group whose runs all broke off has none. */
 function knownResources(groups: readonly GroupSummary[]): Resource[] {
   const resources = ['dollars', 'tokens', 'seconds'] as const;
-  const measured = groups.filter((group) => resources.some((measure) => group[measure]));
+  const measured = groups.filter(isMeasured);
   return resources.filter((measure) => measured.length > 0 && measured.every((group) => group[measure]));
 }
 
@@ -55,7 +62,7 @@ function SuccessChart({ report, groups, toolbarTarget }: RunChartProps): ReactNo
           : { label: scoreDirection === 'lower' ? 'Mean score (lower is better)' : 'Mean score' }
       }
       series={groups.map(({ name, score, [measure]: spread }, index) => ({
-        label: name,
+        label: labelOf(groups[index]),
         mark: 'points',
         x: [means[index]],
         y: [toY(spread && score?.mean)],
@@ -75,9 +82,9 @@ function RunScatter({ source, report, groups, toolbarTarget }: RunChartProps): R
   const byId = new Map(report.runs.map((run) => [run.row.id, run]));
   const readX = (run: Run): number | null => (xResource ? run[xResource] : run.row.llmCalls);
   const readY = (run: Run): number | null => (yResource ? run[yResource] : run.row.toolCalls);
-  const plotted = groups.map(({ name, traceIds }) => ({
-    name,
-    runs: traceIds
+  const plotted = groups.map((group) => ({
+    name: labelOf(group),
+    runs: group.traceIds
       .flatMap((id) => byId.get(id) ?? [])
       .filter((run) => readX(run) !== null && readY(run) !== null),
   }));
