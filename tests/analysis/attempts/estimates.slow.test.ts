@@ -5,7 +5,7 @@ import { recordedCurve } from '../../../src/analysis/attempts/curve.ts';
 import { forecastAttempts, listSizes } from '../../../src/analysis/attempts/forecast.ts';
 import { type BetaNode, fitBeta } from '../../../src/analysis/attempts/posterior.ts';
 import { type AnalysisOptions, analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
-import { estimateParameters, tallyTask } from '../../../src/analysis/attempts/tally.ts';
+import { estimateParameters, type TaskTally, tallyTask } from '../../../src/analysis/attempts/tally.ts';
 import type { Attempt } from '../../../src/input/attempts/read.ts';
 
 /** One letter per attempt: a capital is correct, and "-" has no answer. */
@@ -82,11 +82,22 @@ it('lists the sizes once and in order', () => {
 
 describe('the forecast', () => {
   it('of a vote of two is one attempt’s, unless failed attempts abstain', () => {
-    const [one, two] = forecastAttempts(tally(...repeat(10, 'RRab', 'Raaa')), true, [1, 2]);
-    expect(one.vote?.value).toBeCloseTo(one.pass.value, 0);
-    expect(two.vote?.value).toBeCloseTo(Number(one.vote?.value), 0);
-    const [silent] = forecastAttempts(tally(...repeat(10, 'RR--', 'R---'), 'RRRR'), true, [2]);
-    expect(silent.pass.value - (silent.vote?.value ?? 0)).toBeLessThan(1.5);
+    // The share of tasks that n attempts solve if all are possible, by Beta's moments. It is not the middle of the range.
+    const passAt = (n: number, tasks: TaskTally[]) =>
+      sum(fitBeta(tasks.map(({ attempts, correct }) => [correct, attempts - correct])), ({ a, b, weight }) =>
+        sum(tasks, ({ attempts, correct }) => {
+          const misses = range(n).map((i) => (b + attempts - correct + i) / (a + b + attempts + i));
+          return (100 * weight * (1 - misses.reduce((all, one) => all * one))) / tasks.length;
+        }),
+      );
+    const answering = tally(...repeat(10, 'RRab', 'Raaa'));
+    const [one, two] = forecastAttempts(answering, true, [1, 2]);
+    expect(one.pass.value).toBe((one.pass.low + one.pass.high) / 2);
+    expect(one.vote?.value).toBeCloseTo(passAt(1, answering), 9);
+    expect(two.vote?.value).toBeCloseTo(passAt(1, answering), 0);
+    const abstaining = tally(...repeat(10, 'RR--', 'R---'), 'RRRR');
+    const [silent] = forecastAttempts(abstaining, true, [2]);
+    expect(passAt(2, abstaining) - (silent.vote?.value ?? 0)).toBeLessThan(1.5);
   });
 
   it('shares a tie among all different answers, and loses to a repeated one', () => {
