@@ -50,7 +50,7 @@ test('Try lets the liars in and defeats them, and rewind, Undo and the link keep
   for (const name of ['Liars', 'Drop outliers']) await expect(switchOf(page, name)).toBeChecked();
 });
 
-test('an obstacle starts the same picture again beside the earlier run, and all else acts at once', async ({
+test('an obstacle starts the same picture again in both directions, and its remedy acts at once', async ({
   playground,
   page,
 }) => {
@@ -67,11 +67,11 @@ test('an obstacle starts the same picture again beside the earlier run, and all 
   await expect(target).toHaveAttribute('d', heart);
   await expect(playground.chart('Match with the picture')).toContainText(/Before/);
   await switchOf(page, 'Correct bits').check();
+  await expect.poll(commandsInLink).toEqual([['remedies.1.enabled', true]]);
   await switchOf(page, 'Bit errors').uncheck();
-  await expect.poll(commandsInLink).toEqual([
-    ['remedies.1.enabled', true],
-    ['faults.2.enabled', false],
-  ]);
+  await expect.poll(commandsInLink).toEqual([]);
+  await playground.seek(0.5);
+  await expect.poll(() => tallyOf(page)).toBe('48 of 48');
 });
 
 test('a stored link keeps the new picture that came with its obstacle', { tag: '@all' }, async ({

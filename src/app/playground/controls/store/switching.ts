@@ -15,8 +15,7 @@ export function flip(controller: PlaygroundController, one: NamedSwitch, isOn: b
   const actions = isOn && one.action ? [one.action] : [];
   // The action gives the group another task, which a kept run would not get.
   const isUnfair = actions.length > 0 && controller.state.document.pinned.some(({ linked }) => !linked);
-  const restarts = (isOn && one.restarts) || isUnfair;
-  return restarts
+  return one.restarts || isUnfair
     ? controller.restart({ [one.path]: value })
     : controller.apply({ set: { [one.path]: value }, actions });
 }
