@@ -47,6 +47,13 @@ it('a stored result counts if it is new or different', () => {
   expect(listNewResults('example', before, stored)).toEqual(['doctors']);
 });
 
+it('a further metric changes no stored result', () => {
+  const stored = read(STORED_RESULTS);
+  const before = stored.replaceAll(/^ *"world\.dropped": .*\n/gm, '');
+  expect(before).not.toBe(stored);
+  expect(listNewResults('example', before, stored)).toEqual([]);
+});
+
 it('a changed test file runs whole if it samples or has a test for full runs', () => {
   const [sampling, tagged] = ['tests/tools/fuzz/fuzz.slow.test.ts', 'tests/browser/teams.spec.ts'];
   const importers = new Map([

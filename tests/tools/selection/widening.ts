@@ -52,13 +52,28 @@ export function findExamplesUsing(modules: Changes['edits']): Changes['edits'] {
   return Object.fromEntries(distances.filter(([, distance]) => distance < Infinity));
 }
 
-/** The modules or examples whose entry in the stored results is new or different. */
+/** Whether the later lines hold all the earlier ones, in their order. */
+function keepsLines(earlier: readonly string[], later: readonly string[]): boolean {
+  let kept = 0;
+  for (const line of later) if (line === earlier[kept]) kept += 1;
+  return kept === earlier.length;
+}
+
+/**
+ * The modules or examples that are new, or of which a stored value has changed. A further metric changes none, and
+ * one that every simulation has would otherwise make the merge check a full run.
+ */
 export function listNewResults(subject: 'module' | 'example', before: string, after: string): string[] {
-  const split = (text: string): string[] => text.split(/^exports\[`/m).map((entry) => entry.trim());
-  const known = new Set(split(before));
+  const split = (text: string): string[][] =>
+    text.split(/^exports\[`/m).map((entry) => entry.trim().split('\n'));
+  const known = new Map(split(before).map((lines) => [lines[0], lines]));
   return split(after)
-    .filter((entry) => entry.startsWith(`${subject} > `) && !known.has(entry))
-    .flatMap((entry) => /([\w-]+) 1`\]/.exec(entry)?.[1] ?? []);
+    .filter(([title]) => title.startsWith(`${subject} > `))
+    .filter((lines) => {
+      const earlier = known.get(lines[0]);
+      return !earlier || !keepsLines(earlier, lines);
+    })
+    .flatMap(([title]) => /([\w-]+) 1`\]/.exec(title)?.[1] ?? []);
 }
 
 /** The changed test files that leave out cases by default. */
