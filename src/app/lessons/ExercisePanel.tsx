@@ -5,7 +5,7 @@ import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import type { Exercise } from '../../teaching/lessons/lesson.ts';
-import { draftStore, EXERCISE_PREFIX, findEarlierSource } from '../playground/code/store/drafts.ts';
+import { draftStore, findEarlierSource } from '../playground/code/store/drafts.ts';
 import { useCode, useCodeEditor } from '../playground/code/useCodeEditor.ts';
 import { useController } from '../playground/context.ts';
 import { showError } from '../common/store/errors.ts';
@@ -19,8 +19,9 @@ import type { WorkEvent } from './store/work.ts';
 interface ExercisePanelProps {
   exercise: Exercise;
   document: PlaygroundDocument;
-  /** Identifies the lesson and the step. */
-  stepId: string;
+  learnerId: string;
+  /** The id under which the learner's program is saved. */
+  draftId: string;
   wasSolved: boolean;
   onWork(event: WorkEvent): void;
 }
@@ -47,7 +48,8 @@ function useSkipToEnd(
 export function ExercisePanel({
   exercise,
   document,
-  stepId,
+  learnerId,
+  draftId,
   wasSolved,
   onWork,
 }: ExercisePanelProps): ReactNode {
@@ -67,12 +69,13 @@ export function ExercisePanel({
   });
   useEffect(() => {
     editor.setExercise({
-      draftId: EXERCISE_PREFIX + stepId,
+      draftId,
+      owner: learnerId,
       document,
       onSolved: (solved) => markSolved(solved),
     });
     return () => editor.setExercise(null);
-  }, [editor, stepId, document]);
+  }, [editor, draftId, learnerId, document]);
 
   // The report of the last check counts only while the program is unchanged.
   const result = checked?.source === source ? checked.report : null;
@@ -83,7 +86,7 @@ export function ExercisePanel({
   const isOwn = source !== starter && source !== exercise.solution;
   const wasOwnReplaced = replaced !== null && replaced !== starter;
   const canGoBack = !isOwn && wasOwnReplaced && replaced !== source;
-  const earlier = useStore(draftStore, (drafts) => findEarlierSource(drafts, EXERCISE_PREFIX + stepId));
+  const earlier = useStore(draftStore, (drafts) => findEarlierSource(drafts, draftId));
   function replaceProgram(program: string): void {
     if (isOwn || replaced === null) setReplaced(source);
     if (program === exercise.solution) onWork({ kind: 'sawSolution' });

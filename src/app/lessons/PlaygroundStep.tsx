@@ -4,6 +4,7 @@ import { type PlaygroundDocument, type ViewName, viewNames } from '../../content
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Challenge, Step } from '../../teaching/lessons/lesson.ts';
 import type { CheckedAttempt } from './store/attempts.ts';
+import { exerciseDraftId } from './store/learner.ts';
 import { isResultMeasured } from './store/verdict.ts';
 import type { StepWork } from './store/progress.ts';
 import type { WorkEvent } from './store/work.ts';
@@ -24,8 +25,7 @@ import { type Host } from '../playground/host.ts';
 interface PlaygroundStepProps {
   controller: PlaygroundController;
   step: Step;
-  /** Identifies the learner and the step. */
-  stepId: string;
+  learnerId: string;
   document: PlaygroundDocument;
   /** True until the step's prediction is answered. */
   isConcealed: boolean;
@@ -121,7 +121,8 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
         <ExercisePanel
           exercise={step.exercise}
           document={document}
-          stepId={props.stepId}
+          learnerId={props.learnerId}
+          draftId={exerciseDraftId(props.learnerId, props.work)}
           wasSolved={wasSolved}
           onWork={onWork}
         />

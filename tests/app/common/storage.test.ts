@@ -39,7 +39,7 @@ describe('stored records', () => {
 });
 
 it('keeps every program, and prefers the draft of this tab', () => {
-  programs.saveDraft('exercise-old', program);
+  programs.saveDraft('exercise-old', program, 'learner');
   for (let id = 1; id <= 22; id++) {
     vi.advanceTimersByTime(1);
     programs.saveDraft(String(id), program);

@@ -161,7 +161,7 @@ it('keeps an exercise’s draft when the editor has been filled with another pro
   const { work, sourceOf } = await load();
   const { EditorText } = await import('../../../src/app/playground/code/store/editorText.ts');
   const { findEarlierSource } = await import('../../../src/app/playground/code/store/drafts.ts');
-  const state = { ...draft(''), draftId: '', exercise: {} };
+  const state = { ...draft(''), draftId: '', exercise: { owner: 'learner' } };
   const text = new EditorText({ getState: () => state, setState: (patch) => Object.assign(state, patch) });
   work.save('a', draft('mine'));
   text.load(draft('starter'), 'a');

@@ -14,7 +14,7 @@ const { PlaygroundController } = await import('../../../src/app/playground/store
 const { CodeEditor, getCodeEditor } = await import('../../../src/app/playground/code/store/codeEditor.ts');
 const { draftStore, findDraft } = await import('../../../src/app/playground/code/store/drafts.ts');
 const { withUnrunProgram } = await import('../../../src/app/playground/store/codeEditors.ts');
-const { itemStore } = await import('../../../src/app/common/store/work/items.ts');
+const { findItem, itemStore } = await import('../../../src/app/common/store/work/items.ts');
 const { openProgramFile } = await import('../../../src/app/playground/code/store/programFile.ts');
 
 const edited = `${flooding}\n// Edited`;
@@ -67,7 +67,7 @@ it('keeps the run and the text if a program cannot start, and the draft if a sho
 it('replays a counterexample, and solves the exercise in its own scenario once the check passes', async () => {
   const { editor, scenario } = await openEditor();
   const onSolved = vi.fn();
-  editor.setExercise({ draftId: 'exercise-1', document, onSolved });
+  editor.setExercise({ draftId: 'exercise-1', owner: 'learner', document, onSolved });
   const silent = flooding.replaceAll(/me\.(send|broadcast)\w*/g, 'void ');
   editor.edit(silent);
   const checking = editor.checker.check();
@@ -88,6 +88,7 @@ it('replays a counterexample, and solves the exercise in its own scenario once t
   expect([editor.isReplaying, editor.state.side]).toEqual([false, 'network']);
   expect(scenario()).toMatchObject({ seed: 1, agents: 2, protocol: { source: edited } });
   expect(draftStore.getState().get('exercise-1')?.source).toBe(edited);
+  expect(findItem('program', 'exercise-1')?.owner).toBe('learner');
 });
 
 /** The document as a link gives it back, in a new Playground. */

@@ -117,7 +117,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
               <PlaygroundStep
                 {...{ controller, isConcealed, isWaiting }}
                 step={shown}
-                stepId={PREVIEW_ID}
+                learnerId={PREVIEW_ID}
                 document={playground}
                 work={{ attempts: shown.challenge && readAttempts(attempts, shown.challenge) }}
                 onWork={recordCheck}

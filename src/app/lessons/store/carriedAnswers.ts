@@ -65,6 +65,6 @@ export function adoptAnswers(opened: OpenedLesson, packed: string): void {
     const { program } = work[index];
     if (!exercise || !playground || !program) continue;
     const [{ family, source: base }] = programsOf(playground.scenario);
-    saveDraft(exerciseDraftId(learner, work[index]), { family, base, source: sourceOf(program) });
+    saveDraft(exerciseDraftId(learner, work[index]), { family, base, source: sourceOf(program) }, learner);
   }
 }

@@ -1,5 +1,14 @@
 /** Moves what releases up to 0.14 kept under keys of their own into Your work. Each record keeps its id. */
-import { findItem, listStoredKeys, newWorkId, parseObject, type WorkKind, writeItem } from './items.ts';
+import {
+  findItem,
+  listStoredKeys,
+  newWorkId,
+  parseObject,
+  withRelations,
+  type WorkKind,
+  writeItem,
+  writeItems,
+} from './items.ts';
 
 /** Scenarios that were too large for a link are in IndexedDB, under this prefix and their id. */
 export const FORMER_DOCUMENT_PREFIX = 'playground-document-';
@@ -26,7 +35,7 @@ async function adoptRecord(key: string, { prefix, kind, defaults }: FormerStore)
   const body = record ? { ...defaults, ...record } : text;
   const id = key.slice(prefix.length);
   const item = { kind, id, title: '', revision: 1, updatedAt: Number(record?.savedAt ?? 0), body };
-  if (findItem(kind, id) ?? (await writeItem(item))) localStorage.removeItem(key);
+  if (findItem(kind, id) ?? (await writeItems(withRelations([item])))) localStorage.removeItem(key);
 }
 
 const FORMER_SYSTEM_KEY = 'murmuration-your-system';

@@ -60,7 +60,7 @@ export const newWorkId = (): string =>
     '',
   );
 
-export const EXERCISE_PREFIX = 'exercise-';
+const EXERCISE_PREFIX = 'exercise-';
 
 /** The id under which an exercise saves a learner's program. */
 export const exerciseSlot = (learner: string, step: string): string => `${EXERCISE_PREFIX}${learner}-${step}`;
@@ -90,7 +90,7 @@ export function partsOf({ kind, id }: WorkItem, among = itemStore.getState()): W
   return scenario ? [scenario] : [];
 }
 
-/** Fills in the relations of programs that come without them, as earlier releases stored them. Only this reads an id. */
+/** Fills in the relations that earlier releases kept in a program's id. It is for items that are read, never for new ones. */
 export function withRelations(items: readonly WorkItem[]): WorkItem[] {
   return items.map((item) => {
     const [slot, version] = item.id.split('~');
@@ -107,7 +107,7 @@ export function withRelations(items: readonly WorkItem[]): WorkItem[] {
 }
 
 function setItems(changed: readonly WorkItem[]): void {
-  const entries = withRelations(changed).map((item) => [keyOf(item), item] as const);
+  const entries = changed.map((item) => [keyOf(item), item] as const);
   if (changed.length > 0) itemStore.setState(new Map([...itemStore.getState(), ...entries]), true);
 }
 
@@ -144,7 +144,8 @@ function parseItem(key: string, text: string | null): WorkItem | undefined {
   return format === FORMAT ? { ...blank, ...fields, kind, id } : { ...blank, unreadable: text };
 }
 
-const readItem = (key: string): WorkItem | undefined => parseItem(key, localStorage.getItem(key));
+const readItems = (keys: readonly string[]): WorkItem[] =>
+  withRelations(keys.flatMap((key) => parseItem(key, localStorage.getItem(key)) ?? []));
 
 export const isStoredApart = (item: WorkItem): item is WorkItem & { bodyKey: string } =>
   item.body === undefined && item.bodyKey !== undefined;
@@ -231,7 +232,7 @@ function prepare(item: WorkItem): WorkItem {
 
 /** Shows the items at once. Resolves to whether the browser has stored them all. */
 export async function writeItems(changed: readonly WorkItem[]): Promise<boolean> {
-  const items = withRelations(changed).map(prepare);
+  const items = changed.map(prepare);
   setItems(items);
   // A listener may have written a later version.
   const latest = items.filter((item) => findItem(item.kind, item.id) === item);
@@ -256,7 +257,7 @@ const reportUnread = (error: unknown): void =>
 
 function followOtherTab(key: string): void {
   if (!key.startsWith(PREFIX)) return;
-  const item = readItem(key);
+  const item = readItems([key]).at(0);
   const refused = unsavedStore.getState().get(key);
   // What the browser refused exists only in this tab. It becomes a copy, so that neither version replaces the other.
   if (item && refused?.body !== undefined) {
@@ -270,9 +271,9 @@ function followOtherTab(key: string): void {
 }
 
 export const parseBackups = (backups: readonly Backup[]): WorkItem[] =>
-  backups
-    .flatMap(([key, text]) => parseItem(key, text) ?? [])
-    .filter(({ unreadable }) => unreadable === undefined);
+  withRelations(backups.flatMap(([key, text]) => parseItem(key, text) ?? [])).filter(
+    ({ unreadable }) => unreadable === undefined,
+  );
 
 /** Whether a crash has kept the backup's version from localStorage. */
 function isMissed(backup: WorkItem): boolean {
@@ -280,7 +281,7 @@ function isMissed(backup: WorkItem): boolean {
   return !item || (item.unreadable === undefined && isNewer(backup, item));
 }
 
-const stored = listStoredKeys().flatMap((key) => readItem(key) ?? []);
+const stored = readItems(listStoredKeys());
 setItems(stored);
 window.addEventListener('storage', ({ key }) => followOtherTab(key ?? ''));
 

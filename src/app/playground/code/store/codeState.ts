@@ -7,6 +7,8 @@ import type { CheckProgress, CheckReport, CheckRequest } from '../../../../progr
 /** A lesson's exercise. Its scenario and check cannot be changed. */
 export interface ExerciseContext {
   draftId: string;
+  /** The id of the learner who works on it. */
+  owner: string;
   document: PlaygroundDocument;
   onSolved(scenario: Scenario): void;
 }

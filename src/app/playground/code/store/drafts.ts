@@ -4,7 +4,7 @@ import { fileNameOf } from '../../../common/download.ts';
 import type { WorkFile } from '../../../common/store/work/archive.ts';
 import { readInTab, writeInTab } from '../../../common/store/tabStorage.ts';
 import { openCollection } from '../../../common/store/work/collection.ts';
-import { EXERCISE_PREFIX, findItem, newWorkId } from '../../../common/store/work/items.ts';
+import { findItem, newWorkId } from '../../../common/store/work/items.ts';
 
 export interface Draft extends Program {
   /** The source from which the edits started, or which was last run. */
@@ -12,8 +12,6 @@ export interface Draft extends Program {
   /** Milliseconds since 1970. */
   savedAt: number;
 }
-
-export { EXERCISE_PREFIX };
 
 /** Finds the program's declared name, as in `name: 'Gossip'`. */
 export const declaredNameOf = (source: string): string =>
@@ -78,5 +76,10 @@ export const findEarlierSource = (drafts: ReadonlyMap<string, Draft>, id: string
     .sort(([, a], [, b]) => b.savedAt - a.savedAt)
     .at(0)?.[1].source;
 
-export const saveDraft = (id: string, draft: Omit<Draft, 'savedAt'>): void =>
-  programWork.save(id, { ...draft, savedAt: Date.now() });
+/** `owner` is the learner whose exercise it is. Without one, a draft keeps the owner that it has. */
+export const saveDraft = (id: string, draft: Omit<Draft, 'savedAt'>, owner?: string): void =>
+  programWork.save(
+    id,
+    { ...draft, savedAt: Date.now() },
+    { title: declaredNameOf(draft.source), ...(owner && { owner }) },
+  );

@@ -4,7 +4,7 @@ import { type Draft, draftStore, keepAsEarlier, rememberDraft, saveDraft } from 
 
 /** The part of the Code tab's store that holds the text. */
 interface TextStore {
-  getState(): Program & { draftId: string; exercise: object | null };
+  getState(): Program & { draftId: string; exercise: { owner: string } | null };
   setState(patch: Partial<Program> & { draftId?: string; error: null }): void;
 }
 
@@ -62,9 +62,9 @@ export class EditorText {
   }
 
   save(): void {
-    const { family, source } = this.store.getState();
-    saveDraft(this.draftId, { family, source, base: this.base });
-    if (!this.store.getState().exercise) rememberDraft(this.draftId, this.base);
+    const { family, source, exercise } = this.store.getState();
+    saveDraft(this.draftId, { family, source, base: this.base }, exercise?.owner);
+    if (!exercise) rememberDraft(this.draftId, this.base);
   }
 
   /** Shows what another tab types into the same draft, so that the next keystroke here does not overwrite it. */

@@ -52,10 +52,9 @@ export function copyWhole([item, ...parts]: Whole, changes: Partial<WorkItem>): 
   const move = (slot: string): string => slot.replace(exerciseSlot(item.id, ''), exerciseSlot(id, ''));
   const moved = parts.map((part) => {
     if (part.kind === 'scenario') return { ...part, id };
-    const place = part.earlierOf
-      ? { id: newWorkId(), earlierOf: move(part.earlierOf) }
-      : { id: move(part.id) };
-    return { ...part, ...place, owner: id };
+    // A program that was moved aside from its exercise has no slot.
+    const slot = move(part.id) === part.id ? newWorkId() : move(part.id);
+    return { ...part, id: slot, earlierOf: part.earlierOf && move(part.earlierOf), owner: id };
   });
   const copies = [{ ...item, ...changes, id, owner: undefined, earlierOf: undefined }, ...moved];
   return Promise.all(copies.map(async (one) => ({ ...one, body: await readBody(one), bodyKey: undefined })));
