@@ -261,6 +261,63 @@ describe('the address', () => {
       expect([controller.state.document.scenario.agents, notices()]).toEqual([7, []]);
     });
 
+    it('hold the edits of a compared run that wait behind another edit', async () => {
+      await visit();
+      keepRun(controller);
+      await rest();
+      void controller.restart({ agents: 7 });
+      renameRun(controller, 1, 'Before');
+      void sendToRun(controller, 1, { do: 'crash', agent: 1 });
+      await reload();
+      expect(controller.state.document).toMatchObject({
+        scenario: { agents: 7 },
+        pinned: [{ name: 'Before', commands: [{ do: 'crash' }] }],
+      });
+    });
+
+    it('hold no typed headline about the settings from before such an edit', async () => {
+      await visit();
+      controller.setView({ headline: { text: 'Five are enough.' } });
+      void controller.restart({ agents: 7 });
+      await reload();
+      const { scenario, view } = controller.state.document;
+      expect([scenario.agents, view.headline]).toEqual([7, undefined]);
+    });
+
+    it('make an edit again that was starting another item, and keep later edits off the present one', async () => {
+      const { follow } = await visit();
+      await follow('your-system');
+      await controller.restart({ agents: 5 });
+      await rest();
+      const [{ item }] = rows();
+      void reviseTable(controller, (table) => table, { agents: 3, work: { isBrought: true } });
+      void controller.restart({ agents: 9 });
+      await reload();
+      await rest();
+      expect(controller.state.document.scenario.agents).toBe(9);
+      expect(rows().map((row) => row.item.body)).toMatchObject([{ scenario: { agents: 9 } }, item.body]);
+    });
+
+    it('open the item that a history entry of release 0.16 names', async () => {
+      await visit();
+      await controller.restart({ agents: 7 });
+      await rest();
+      const workId = rows()[0].item.id;
+      navigate(link, { workId });
+      await reload();
+      expect(controller.state).toMatchObject({
+        work: { itemId: workId },
+        document: { scenario: { agents: 7 } },
+      });
+    });
+
+    it('keep a file apart from an item that differs only in its display', async () => {
+      await visit();
+      for (const label of ['Servers', 'Nodes'])
+        await drop('raft.json', encodeFile({ ...document, display: { labels: { agents: label } } }));
+      expect(rows()).toHaveLength(2);
+    });
+
     it('bring back a change of the view, which makes no item', async () => {
       await visit();
       controller.setView({ logScale: true });

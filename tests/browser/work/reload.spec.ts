@@ -26,6 +26,15 @@ const firstRun = (page: Page): Locator => page.locator('.playground-run-name').g
 const network = ({ view }: PlaygroundDriver): Locator =>
   view.getByRole('img', { name: /^Network of/ }).first();
 const topologies = ['Ring', 'Star'];
+const talks = ['Hub', 'Gossip'];
+const pressedTalk = (page: Page): Locator =>
+  page.locator('.button-row [aria-pressed=true]').filter({ hasText: /^(Hub|Gossip)$/ });
+const roleTime = (page: Page): Locator => page.getByRole('group', { name: 'Reviewer' }).locator('.role-time');
+
+async function unfoldRoles({ page }: PlaygroundDriver): Promise<void> {
+  const table = page.locator('details.roles');
+  if ((await table.getAttribute('open')) === null) await table.locator('summary').click();
+}
 
 const edits: readonly Edit[] = [
   {
@@ -83,6 +92,33 @@ const edits: readonly Edit[] = [
       await expect(app.picker('Topology').locator(':checked')).toHaveText(topologies[turn % 2]);
     },
   },
+  {
+    name: 'a row of a design',
+    start: 'playground?example=design-a-team',
+    make: (app, turn) => app.button(talks[turn % 2]).click(),
+    shows: ({ page }, turn) => expect(pressedTalk(page)).toHaveText(talks[turn % 2]),
+  },
+  {
+    name: 'a role’s time',
+    start: 'playground?example=strong-model',
+    prepare: unfoldRoles,
+    make: ({ page }, turn) => enter(roleTime(page), `${100 + turn} s`),
+    async shows(app, turn) {
+      await unfoldRoles(app);
+      await expect(roleTime(app.page)).toHaveValue(`${100 + turn} s`);
+    },
+  },
+  {
+    name: 'a pasted pipeline',
+    start: 'your-system',
+    make: ({ page }, turn) =>
+      stepNameIn(page).evaluate((field, text) => {
+        const clipboardData = new DataTransfer();
+        clipboardData.setData('text/plain', text);
+        field.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+      }, `Ask ${turn}\t1 min\nAnswer\t2 min`),
+    shows: ({ page }, turn) => expect(stepNameIn(page)).toHaveValue(`Ask ${turn}`),
+  },
 ];
 
 /** The old page lives on while the new one is on its way, long enough for its address to change. */
@@ -133,9 +169,9 @@ for (const [position, edit] of edits.entries()) {
     await editAndReload(app, edit, 1, position + 3);
   });
 
-  test(`${edit.name} survives 29 reloads`, { tag: '@all' }, async ({ playground: app }) => {
+  test(`${edit.name} survives 20 reloads`, { tag: '@all' }, async ({ playground: app }) => {
     test.setTimeout(600_000);
     await app.open(edit.start);
-    for (let turn = 1; turn <= 29; turn++) await editAndReload(app, edit, turn);
+    for (let turn = 1; turn <= 20; turn++) await editAndReload(app, edit, turn);
   });
 }

@@ -103,7 +103,8 @@ function enter(
   method: 'pushState' | 'replaceState',
   entry = crypto.getRandomValues(new Uint32Array(2)).join(),
 ): void {
-  if (entry !== currentEntry()) updateHistory(method, { entry });
+  if (entry !== currentEntry())
+    updateHistory(method, { ...(method === 'replaceState' && history.state), entry });
   knownEntry = entry;
   writeInTab(ENTRY_KEY, entry);
 }
@@ -127,7 +128,10 @@ function readLocation(entry = currentEntry()): void {
 export function startRouting(): void {
   addEventListener('hashchange', () => readLocation());
   addEventListener('popstate', () => {
-    if (location.hash === knownHash && (currentEntry() ?? knownEntry) !== knownEntry) readLocation();
+    if (location.hash !== knownHash || sectionOf(knownHash) !== 'playground') return;
+    // A link to the present address may clear the entry's state.
+    if (!currentEntry()) enter('replaceState', knownEntry);
+    else if (currentEntry() !== knownEntry) readLocation();
   });
   // Chromium drops an entry's state if its address changes between the start of a reload and the new page's arrival.
   const [load] = performance.getEntriesByType('navigation') as PerformanceNavigationTiming[];

@@ -1,6 +1,7 @@
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { followCommands } from '../../../document/linkedRuns.ts';
 import { withLiveValues } from '../../../document/parameters.ts';
+import { outdatesHeadline } from '../../../document/settle.ts';
 import type { LiveCommand } from '../../../engine/contract/session.ts';
 import { toSetCommands } from './edit.ts';
 import { reviseRuns } from './revision.ts';
@@ -36,7 +37,8 @@ export function intendedDocument(state: PlaygroundState): PlaygroundDocument {
   let document = state.intended ?? state.document;
   for (const edit of state.edits.slice(state.intended ? 1 : 0)) {
     if (edit.key === 'document') break;
-    document = foreseeEdit({ ...state, document }, edit);
+    document = foreseeEdit({ ...state, document, draft: null }, edit);
   }
-  return document;
+  if (!outdatesHeadline(state.document, document)) return document;
+  return { ...document, view: { ...document.view, headline: undefined } };
 }

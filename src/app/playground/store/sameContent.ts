@@ -1,17 +1,25 @@
 /** The same content that is opened twice makes one item. */
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { sortedJson } from '../../../document/links/sortedJson.ts';
+import { isSameValue } from '../../../document/parameters.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { findItem, isStoredApart, newWorkId } from '../../common/store/work/items.ts';
 import type { Work } from './state.ts';
 import { bodyOf, readStoredDocument, scenarioWork } from './scenarioWork.ts';
 
-/** What the user has made of a stored document, without how they look at it. */
-export function contentOf(body: unknown): string {
-  const { scenario, commands, name, pinned, aside, view } = isObject(body) ? body : {};
+/** What the user has made of a document or of its stored body, without how they look at it. */
+function substanceOf(document: unknown): unknown[] {
+  const { scenario, commands, name, pinned, aside, display, view } = isObject(document) ? document : {};
   const { title, about, headline, measured, table } = isObject(view) ? view : {};
-  return sortedJson({ scenario, commands, name, pinned, aside, title, about, headline, measured, table });
+  return [scenario, commands, name, pinned, aside, display, title, about, headline, measured, table];
 }
+
+export function hasSameSubstance(a: PlaygroundDocument, b: PlaygroundDocument): boolean {
+  const others = substanceOf(b);
+  return substanceOf(a).every((part, index) => isSameValue(part, others[index]));
+}
+
+export const contentOf = (body: unknown): string => sortedJson(substanceOf(body));
 
 /** The work that a file's document is: that of an item with the same content, or else a new one. */
 export async function workOfFile(

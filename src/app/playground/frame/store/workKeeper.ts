@@ -22,30 +22,12 @@ import {
   writeItem,
 } from '../../../common/store/work/items.ts';
 import { bodyOf, givenTitleOf, scenarioWork } from '../../store/scenarioWork.ts';
+import { hasSameSubstance } from '../../store/sameContent.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import type { PlaygroundState, Work } from '../../store/state.ts';
 import { listModifications } from './restore.ts';
 
 const MAX_DETAIL_LENGTH = 120;
-
-/** What the user can make of a document, as opposed to how they look at it. */
-const substanceOf = ({ scenario, commands, name, pinned, aside, view }: PlaygroundDocument): unknown[] => [
-  scenario,
-  commands,
-  name,
-  pinned,
-  aside,
-  view.title,
-  view.about,
-  view.headline,
-  view.measured,
-  view.table,
-];
-
-function hasSameSubstance(a: PlaygroundDocument, b: PlaygroundDocument): boolean {
-  const others = substanceOf(b);
-  return substanceOf(a).every((part, index) => isSameValue(part, others[index]));
-}
 
 /** What was typed, drawn or imported, as opposed to set with a slider, a menu or a switch. */
 function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown[] {

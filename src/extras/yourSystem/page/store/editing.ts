@@ -1,6 +1,6 @@
 /** Reads the process that a Playground shows, and changes it. */
 import { createStore } from 'zustand/vanilla';
-import type { PlaygroundDocument, ViewSettings } from '../../../../content/schema/document.ts';
+import type { ViewSettings } from '../../../../content/schema/document.ts';
 import { type System, toEnvironment } from '../../../../content/yourSystem/starts.ts';
 import { readProcess } from '../../../../engine/contract/processSteps.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
@@ -9,7 +9,7 @@ import { withValue } from '../../../../document/parameters.ts';
 import type { Proposal } from '../../changes.ts';
 import { capitalize } from '../../../../app/common/format.ts';
 import type { PlaygroundController } from '../../../../app/playground/store/controller.ts';
-import type { ActiveEdit } from '../../../../app/playground/store/edit.ts';
+import type { PlanRestart } from '../../../../app/playground/store/edit.ts';
 import {
   acceptedSettings,
   currentSettings,
@@ -67,25 +67,18 @@ export function reviseTable(
   revise: (table: Table) => Table,
   { agents, view, work }: { agents?: number; view?: ViewSettings; work?: Work } = {},
 ): Promise<void> {
-  function plan(state: PlaygroundState): [Scenario, Partial<ViewSettings>] {
+  const plan: PlanRestart = (state) => {
     const settings = acceptedSettings(state);
     const table = joinTable(readProcess(settings.environment), state.document.view.table);
     const { process, notes } = splitTable(revise(table));
     const former = work && { measured: undefined, title: undefined, about: undefined };
-    return [
-      { ...settings, agents: agents ?? settings.agents, environment: toEnvironment(process) },
-      { ...former, ...view, table: notes },
-    ];
-  }
-  function perform(edit: ActiveEdit): Promise<void> {
-    const [scenario, patch] = plan(controller.state);
-    return edit.restart(scenario, { view: patch, origin: work && { work } });
-  }
-  function foresee(state: PlaygroundState): PlaygroundDocument {
-    const [scenario, patch] = plan(state);
-    return { ...state.document, scenario, view: { ...state.document.view, ...patch } };
-  }
-  return controller.edit(perform, work ? {} : { foresee }).catch(throwWithoutPath);
+    return {
+      scenario: { ...settings, agents: agents ?? settings.agents, environment: toEnvironment(process) },
+      view: { ...former, ...view, table: notes },
+      origin: work && { work },
+    };
+  };
+  return controller.restartAs(plan).catch(throwWithoutPath);
 }
 
 /** Applies a proposed change, which has the same steps with other values. */

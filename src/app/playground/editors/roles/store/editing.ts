@@ -1,4 +1,5 @@
 /** Applies an edit of the table of roles to the Playground. Each one restarts the run, as one step of Undo. */
+import type { PlaygroundDocument } from '../../../../../content/schema/document.ts';
 import { customWorkflowOf } from '../../../../../document/customWorkflow.ts';
 import { controlsOf } from '../../../../../document/presentation.ts';
 import type { Choice, Scenario } from '../../../../../engine/contract/scenario.ts';
@@ -26,28 +27,32 @@ const listModels = ({ nodes }: Workflow): string =>
   JSON.stringify(Object.keys(nodes).filter((name) => nodes[name].model === 'strong'));
 
 /** Shows the sliders that an edit has made useful, such as the width with the first copies. */
-function showNewControls(controller: PlaygroundController, before: Workflow, after: Workflow): void {
-  const { catalog, document } = controller.state;
+function withNewControls(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  before: Workflow,
+  after: Workflow,
+): PlaygroundDocument {
   const [had, needs] = [before, after].map(listWorkflowControls);
+  if (String(had) === String(needs)) return document;
   const shown = controlsOf(catalog, document);
-  const isNew = (path: string): boolean => !had.includes(path) && !shown.includes(path);
   const others = shown.filter((path) => !had.includes(path) && !needs.includes(path));
-  if (String(had) !== String(needs))
-    controller.setView({
-      controls: [...needs.filter((path) => isNew(path) || shown.includes(path)), ...others],
-    });
+  const controls = [...needs.filter((path) => !had.includes(path) || shown.includes(path)), ...others];
+  return { ...document, view: { ...document.view, controls } };
 }
 
 export function editWorkflow(controller: PlaygroundController, edit: Edit): Promise<void> {
-  return controller.edit(async (active) => {
-    const settings = acceptedSettings(controller.state);
-    const before = readWorkflow(controller.state.catalog, settings);
+  return controller.restartAs((state) => {
+    const settings = acceptedSettings(state);
+    const before = readWorkflow(state.catalog, settings);
     const after = edit(before);
-    if (JSON.stringify(after) === JSON.stringify(before)) return;
+    if (JSON.stringify(after) === JSON.stringify(before)) return undefined;
     const environment: Choice = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(after) };
     // Otherwise `strongFor` would overrule the model that was just chosen, or stay in force without its control.
     if (listModels(after) !== listModels(before) || !hasAccuracy(after)) delete environment.strongFor;
-    await active.restart({ ...settings, environment });
-    showNewControls(controller, before, after);
+    return {
+      scenario: { ...settings, environment },
+      adapt: (revised) => withNewControls(state.catalog, revised, before, after),
+    };
   });
 }
