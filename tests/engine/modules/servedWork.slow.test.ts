@@ -47,6 +47,17 @@ const ring = (loss: number) => ({
 });
 
 describe('a service', () => {
+  it.each(['poisson', 'closed'])('that hangs from the start is unavailable, with %s arrivals', (arrivals) => {
+    const hung = { ...service({ arrivals }), faults: forGood('hang', 0, { many: 3 }) };
+    expect(measure(hung, 60)).toMatchObject({ 'environment.availability': 0, 'environment.unserved': 100 });
+  });
+
+  it('is not unavailable while its first responses cross a slow network', () => {
+    const network = { id: 'constant', meanSeconds: 10 };
+    const slow = { ...service({ services: [[0.01, 0.01, 0.01]] }, { id: 'microservices' }), network };
+    expect(measure(slow, 15)['environment.availability']).toBeNaN();
+  });
+
   it('has the latency and cost of the requests that an M/M/1/2 queue admits at a load of 3', () => {
     const values = measure({ agents: 1, ...service({ rate: 30, services: [[0.1]] }, { capacity: 2 }) }, 300);
     // It holds 0, 1 or 2 requests in the ratio 1 : 3 : 9.

@@ -261,10 +261,19 @@ function recoveredPercent(state: RequestState, host: Host, values: Values): numb
   return share >= 0.5 ? 100 : 0;
 }
 
+/** How long the first response may take, by its work and its hops. In a closed loop, all users may share one processor. */
+function firstPatience({ longestSeconds }: RequestState, host: Host, values: Values): number {
+  const networkSeconds = 2 * values.services.length * host.expectedLatencySeconds;
+  const sharingSeconds = values.arrivals === 'closed' ? values.users * longestSeconds : 0;
+  return patienceSeconds(longestSeconds + networkSeconds, 1) + sharingSeconds;
+}
+
 /** The requests that are past their deadline or, without one, in a backlog or stuck. */
-function countOverdue(state: RequestState, { now }: Host, values: Values): number {
+function countOverdue(state: RequestState, host: Host, values: Values): number {
+  const { now } = host;
   const { open, offered, succeeded } = state;
-  const patience = patienceSeconds(state.longestSeconds, succeeded);
+  const patience =
+    succeeded > 0 ? patienceSeconds(state.longestSeconds, succeeded) : firstPatience(state, host, values);
   let late = 0;
   if (values.deadlineSeconds > 0) for (const { deadline } of open.values()) if (now > deadline) late += 1;
   if (values.arrivals === 'closed') {
