@@ -55,10 +55,17 @@ export function handleDueDeadlines(state: TriageState, host: Host, values: Value
     const patient = state.patients.get(dequeue(state.deadlines));
     if (patient === undefined) continue;
     if (patient.deterioratesAt === host.now) deteriorate(state, host, values, patient);
-    else if (patient.consultDeadline === host.now) discharge(state, host, patient, diagnose(values, patient));
+    else if (patient.consultDeadline === host.now) stopAwaitingOpinions(state, host, values, patient);
   }
   rearmTimer(state.deadlines, host, DEADLINE_TIMER);
   startTreatments(state, host, values);
+}
+
+/** Diagnoses the patient from the opinions that have come. */
+function stopAwaitingOpinions(state: TriageState, host: Host, values: Values, patient: Patient): void {
+  const secondOpinions = patient.opinions - 1;
+  if (patient.awaitedClinicians.length >= secondOpinions) state.lackedOpinions[patient.arrivalLevel] += 1;
+  discharge(state, host, patient, diagnose(values, patient));
 }
 
 /** The patient becomes one level more acute, or dies if already at the most acute level. */

@@ -151,7 +151,7 @@ function waitMetric(levelIndex: number): Metric<TriageState, Values> {
     better: 'less',
     leavesOut: {
       metric: `unseen-${levelIndex + 1}`,
-      clause: `of ${name.toLowerCase()} cases are never seen`,
+      clause: `of ${name.toLowerCase()} cases go unseen or lack opinions`,
     },
     count: (...args) => tallyLevel(...args, levelIndex).due,
     read(...args) {
@@ -167,12 +167,13 @@ function unseenMetric(levelIndex: number): Metric<TriageState, Values> {
     label: `${nameLevel(levelIndex)} cases unseen`,
     short: `Unseen, level ${levelIndex + 1}`,
     unit: '%',
-    help: `Percentage of patients at acuity level ${levelIndex + 1} who died or are still waiting past their target.`,
+    help: `Percentage of patients at acuity level ${levelIndex + 1} who died, are still waiting past their target, or were diagnosed without half or more of their second opinions.`,
     better: 'less',
     sinceStartOnly: true,
-    read(...args) {
-      const { unseen, due } = tallyLevel(...args, levelIndex);
-      return percent(unseen, due);
+    read(state, host, values) {
+      const { unseen, due } = tallyLevel(state, host, values, levelIndex);
+      // A request for an opinion that is lost saves a colleague's time, and so shortens the queue.
+      return percent(unseen + state.lackedOpinions[levelIndex], due);
     },
   };
 }

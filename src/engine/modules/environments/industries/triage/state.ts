@@ -66,6 +66,8 @@ export interface TriageState {
   /** Per arrival level: the patients who died unseen, and their total wait. */
   died: Float64Array;
   diedWaitSeconds: Float64Array;
+  /** Per arrival level: the patients who were diagnosed without half or more of their second opinions. */
+  lackedOpinions: Float64Array;
   /** Patients who deteriorated at least once. */
   deteriorated: number;
   deaths: number;
@@ -95,6 +97,7 @@ export const createState = (n: number): TriageState => ({
   seenInTarget: new Float64Array(LEVELS),
   died: new Float64Array(LEVELS),
   diedWaitSeconds: new Float64Array(LEVELS),
+  lackedOpinions: new Float64Array(LEVELS),
   deteriorated: 0,
   deaths: 0,
   truePositives: 0,
