@@ -283,6 +283,12 @@ function describeStall(catalog: Catalog, { document, runs }: Snapshot): string {
   return `${name} has stalled. ${runs[run].stall}`;
 }
 
+/** That a fault which the user added has stalled a run on screen, or else an empty text. */
+export const stateStallByFault = (catalog: Catalog, snapshot: Snapshot): string =>
+  listAddedFaults(catalog, snapshot.document, snapshot.document).length > 0
+    ? describeStall(catalog, snapshot)
+    : '';
+
 /** That a run on screen has stopped, violated a safety property or stalled, or else an empty text. */
 export const stateStop = (catalog: Catalog, snapshot: Snapshot): string =>
   describeStop(evidenceAt(catalog, snapshot)) ?? describeStall(catalog, snapshot);

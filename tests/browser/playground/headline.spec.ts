@@ -1,5 +1,6 @@
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { examples } from '../../../src/content/examples/index.ts';
+import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { expect, test } from './fixture.ts';
 
 test('the headline follows a setting and not the playhead, and keeps its height', async ({
@@ -45,5 +46,25 @@ test('a run that a crash has stalled says so in place of the headline', async ({
   await playground.open(encodeLink({ ...document, commands, view: { ...document.view, time: 51 } }));
   await expect(page.locator('.playground-result')).toHaveText(
     /^“All needed” has stalled. The coordinator is down/,
+  );
+});
+
+test('a run that an added fault has stalled says so after the headline', async ({ playground, page }) => {
+  const scenario = completeScenario({
+    version: 1,
+    seed: 1,
+    agents: 3,
+    topology: { id: 'complete' },
+    network: { id: 'constant', meanSeconds: 0.01 },
+    protocol: { id: 'flooding' },
+    environment: { id: 'requests', arrivals: 'closed' },
+    architecture: { id: 'monolith' },
+    faults: [{ id: 'hang', law: 'once', lastsSeconds: 0, atSeconds: 10 }],
+  });
+  await playground.open(
+    encodeLink({ scenario, commands: [], pinned: [], view: { duration: 120, time: 110 } }),
+  );
+  await expect(page.locator('.playground-result')).toContainText(
+    /\. The run has stalled\. Every user is waiting: 10 requests are unanswered\./,
   );
 });
