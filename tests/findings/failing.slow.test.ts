@@ -83,6 +83,45 @@ it.each(sampledById(examples, 4))(
   },
 );
 
+const ring = completeScenario({
+  version: 1,
+  seed: 1,
+  agents: 24,
+  topology: { id: 'ring' },
+  network: { id: 'constant' },
+  protocol: { id: 'flooding' },
+  environment: { id: 'facts' },
+});
+const spreading = (scenario: Scenario): PlaygroundDocument => ({
+  scenario,
+  commands: [],
+  pinned: [],
+  view: { duration: 60 },
+});
+const rumour = completeScenario({
+  ...ring,
+  topology: { id: 'complete' },
+  protocol: { id: 'infect-and-die' },
+});
+
+it.each([
+  ['a ring', 'environment.delay', spreading(ring)],
+  ['a ring', 'world.sent', spreading(ring)],
+  ['a ring', 'world.bytes', spreading(ring)],
+  ['a rumour', 'messages', spreading(rumour)],
+  ['doctors', 'environment.wait-3', { ...findExample('doctors').document, pinned: [] }],
+])('only the guard keeps heavy loss in %s from leading on %s', async (_, id, document) => {
+  const runner = runnerFor(document);
+  const setup = withSeeds(await runner.setUp(plotting(document, { measure: id })), SEEDS);
+  const { scenario } = document;
+  const lossy = { ...scenario, network: { ...scenario.network, loss: 0.4 } };
+  const results = [(await measure(runner, setup, lossy))!, (await measure(runner, setup, scenario))!];
+  const markOf = (designs: typeof results) =>
+    markWinner(designs, rulesOf(setup), comparedIn(setup.measure))[0];
+  expect(markOf(results.map((one) => ({ ...one, leftOut: undefined })))).toMatch(/Faster|Cheaper/);
+  expect(markOf(results)).toBeUndefined();
+});
+
 async function readCurves(document: PlaygroundDocument) {
   const runner = runnerFor(document);
   const setup = await runner.setUp(document);
@@ -148,22 +187,9 @@ describe('too few machines for a busy service', () => {
 });
 
 it('packet loss does not shorten the delivery on a ring', async () => {
-  const scenario = completeScenario({
-    version: 1,
-    seed: 1,
-    agents: 24,
-    topology: { id: 'ring' },
-    network: { id: 'constant', loss: 0.3 },
-    protocol: { id: 'flooding' },
-    environment: { id: 'facts' },
-  });
+  const scenario = { ...ring, network: { ...ring.network, loss: 0.3 } };
   const scaling = { measure: 'environment.delay', against: 'network.loss', from: 0, to: 0.6, seeds: 3 };
-  const { curves, headline } = await readCurves({
-    scenario,
-    commands: [],
-    pinned: [],
-    view: { duration: 60, scaling },
-  });
+  const { curves, headline } = await readCurves(plotting(spreading(scenario), scaling));
   expect(curves[0].points.map(({ n }) => n)).toEqual([0]);
   expect(headline).toMatch(/^At 30% packet loss, [78]\d% of agents are never reached\.$/);
 });

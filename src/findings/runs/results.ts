@@ -11,7 +11,7 @@ import { metricOfChart, RATE_PREFIX } from '../../document/presentation.ts';
 import { combineReadings, type Figure, missingFigure, readSeed } from './figure.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Compared } from '../../analysis/studies/scaling/experiment.ts';
-import { readLeftOut, type Served } from '../../analysis/statistics/leftOut.ts';
+import { leftOutOfTraffic, readLeftOut, type Served } from '../../analysis/statistics/leftOut.ts';
 
 type Described = Pick<MetricInfo, 'label' | 'unit' | 'better' | 'kind' | 'leavesOut'>;
 
@@ -35,7 +35,10 @@ export const noResults: SeedResults = { read: () => missingFigure, describe: () 
 
 /** The work that a chart's value leaves out in these runs. */
 export const leftOutIn = (results: SeedResults, chart: string): Served['leftOut'] =>
-  readLeftOut(results.describe(chart)?.leavesOut, (id) => results.read(id).value);
+  readLeftOut(
+    results.describe(chart)?.leavesOut ?? leftOutOfTraffic(metricOfChart(chart)),
+    (id) => results.read(id).value,
+  );
 
 interface Period {
   horizon: number;

@@ -15,6 +15,7 @@ import { declaredDirection } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
 import type { ByPath, Row } from '../../analysis/studies/study.ts';
 import { rejectUnknownOptions } from './knownOptions.ts';
+import { findShareOfTraffic } from './leftOut.ts';
 import { loadSource } from './source.ts';
 import { rejectMixedShares, typedValues } from './typedValues.ts';
 import { type StudyOptions, studyWithLabels } from './study.ts';
@@ -115,13 +116,6 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const warnings = new Warnings(options.onWarning);
   const withWarnings = (result: Comparison): Comparison =>
     warnings.list.length > 0 ? { ...result, warnings: warnings.list } : result;
-  const runStudy = async (more: Partial<StudyOptions>, nameOf?: (design: string) => string) =>
-    (
-      await studyWithLabels(
-        { ...rest, scenario: source, measure: [measure], onWarning: warnings.add, ...more },
-        nameOf,
-      )
-    ).table;
   const pair = [
     normalizeDesign(scenario, designs[names[0]], warnings),
     normalizeDesign(scenario, designs[names[1]], warnings),
@@ -130,6 +124,16 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   // A range that starts at 0 has shares too, such as the value halfway to 1.
   for (const [path, [from, to]] of Object.entries(within ?? {}))
     rejectMixedShares(scenarios, path, [(from + Math.min(to, 1)) / 2, to]);
+
+  const shares = scenarios.flatMap((one) => findShareOfTraffic(measure, one)?.metric ?? []);
+  const recorded = [...new Set([measure, ...shares])];
+  const runStudy = async (more: Partial<StudyOptions>, nameOf?: (design: string) => string) =>
+    (
+      await studyWithLabels(
+        { ...rest, scenario: source, measure: recorded, onWarning: warnings.add, ...more },
+        nameOf,
+      )
+    ).table;
 
   const ablations = partsStudy(scenario, pair);
   const { header, rows } = await runStudy(

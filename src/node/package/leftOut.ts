@@ -3,6 +3,7 @@ import { existsSync } from 'node:fs';
 import { isDeepStrictEqual } from 'node:util';
 import { greatest, group, groups } from 'd3';
 import {
+  leftOutOfTraffic,
   needsLeftOut,
   noteLeftOut,
   percentLeftOut,
@@ -10,21 +11,33 @@ import {
   wordLeftOut,
 } from '../../analysis/statistics/leftOut.ts';
 import { leftOutOfRows } from '../../analysis/studies/leftOut.ts';
-import { findLeftOut, metricsOf } from '../../analysis/studies/metrics.ts';
+import { findLeftOut, hasMetric, metricsOf, resolveMetricId } from '../../analysis/studies/metrics.ts';
 import { plan, sampleCells, scenarioOf } from '../../analysis/studies/plan.ts';
 import { namesFor, type Row, type Study } from '../../analysis/studies/study.ts';
+import type { LeftOut } from '../../engine/contract/frame.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { completeScenario } from '../../engine/scenario/parse.ts';
 import { listSome } from '../../input/report.ts';
 import { checkOutputPath } from './table/format.ts';
 import { loadTable } from './table/read.ts';
 
+/** The share that goes with a metric of traffic, by its full or short name, if the scenario has both. */
+export function findShareOfTraffic(name: string, scenario: Scenario): LeftOut | undefined {
+  const ids = [...metricsOf(scenario).keys()];
+  const share = hasMetric(name, ids) ? leftOutOfTraffic(resolveMetricId(name, ids)) : undefined;
+  return share && ids.includes(share.metric) ? share : undefined;
+}
+
 /** What each of a study's metrics leaves out. A share that the study records already keeps the name that it has there. */
 function listDeclarations(study: Study): NonNullable<Study['leavesOut']> {
   const found = sampleCells(plan(study).cells).flatMap((cell) => {
-    const metrics = metricsOf(completeScenario(scenarioOf(study, cell)));
+    const scenario = completeScenario(scenarioOf(study, cell));
+    const metrics = metricsOf(scenario);
     return namesFor(study, cell.design).flatMap((name, i) => {
-      const declared = findLeftOut(name, metrics);
+      // A total is true as it stands, so a study records its share only on request.
+      const ofTraffic = findShareOfTraffic(name, scenario);
+      const declared =
+        ofTraffic && study.measure.includes(ofTraffic.metric) ? ofTraffic : findLeftOut(name, metrics);
       if (!declared) return [];
       const recorded = study.measure.find((one) => declared.metric.endsWith(`.${one}`));
       return { of: study.measure[i], ...declared, metric: recorded ?? declared.metric };

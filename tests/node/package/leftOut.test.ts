@@ -50,6 +50,13 @@ describe('compare', () => {
     },
   );
 
+  it('names no winner where the design with fewer messages reaches few agents', async () => {
+    const { means, leftOut, holds } = await compare({ ...options, measure: 'sent', designs });
+    expect(means.lossy.mean).toBeLessThan(means.sound.mean / 2);
+    expect(leftOut?.lossy?.percent).toBeGreaterThan(70);
+    expect(holds).toBeUndefined();
+  });
+
   it('lets a design win that is quicker and also reaches more', async () => {
     const pair = { lossy: designs.lossy, complete: { 'topology.id': 'complete' } };
     expect((await compare({ ...options, designs: pair })).holds).toMatchObject({ settings: 3, share: 1 });
