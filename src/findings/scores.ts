@@ -5,8 +5,9 @@ import { judgePoint, nameLead, type Result, type Rules } from './judge.ts';
 export interface Score {
   /** The mean of the finished runs, as the answer quotes it. Without one, how many finished: "4 of 6". */
   figure: string;
+  /** Absent for a point that is no part of its curve's trend, too. */
   mean?: number;
-  /** Present if there is no mean. It follows the figure: "runs finished". */
+  /** Present if the figure is no mean. It follows the figure: "runs finished". */
   lack?: string;
   /** The work that the mean leaves out, if that is much: "79% of requests fail". */
   leftOut?: string;
