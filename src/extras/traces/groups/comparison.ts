@@ -1,4 +1,5 @@
 /** Compares a group of runs with the baseline group in score, cost, tokens and time, and puts the result in words. */
+import { leavesOutMuch, type Served, servesLess } from '../../../analysis/statistics/leftOut.ts';
 import { isLead, PERCENT_MARGIN, type Relation, relateAmong } from '../../../analysis/statistics/relation.ts';
 import { formatScore } from '../display.ts';
 import { type Difference, estimateDifference, type Measure, MIN_SAMPLE } from './estimates.ts';
@@ -22,9 +23,6 @@ export interface Comparison extends Record<Measure, Difference | null> {
 /** With this many scored runs in each group, finding no difference is a result in itself. */
 const MANY_RUNS = 30;
 
-/** A larger share of runs that ended in an error leads the sentence. */
-const MAX_SILENT_CRASHES = 0.05;
-
 const RESOURCES = [
   ['dollars', 'cost'],
   ['tokens', 'tokens'],
@@ -40,19 +38,23 @@ function relationOf({ n, low, high }: Difference, comparisons: number, margin = 
 const shareOf = ({ runs }: RunGroup, test: (run: Run) => boolean): number =>
   runs.filter(test).length / runs.length;
 
+const losing = (share: number): Served => ({
+  leftOut: { percent: 100 * share, clause: 'of the runs ended in an error' },
+});
+
 /** Empty unless many runs of either group ended in an error. */
 function describeCrashes(group: RunGroup, baseline: RunGroup): string {
   const [more, fewer] = [group, baseline]
     .map((one) => ({ name: one.name, share: shareOf(one, ({ row }) => row.failed) }))
     .toSorted((a, b) => b.share - a.share);
-  if (more.share <= MAX_SILENT_CRASHES) return '';
+  if (!leavesOutMuch(losing(more.share))) return '';
   return `${formatScore(more.share, true)} of the runs of “${more.name}” ended in an error, against ${formatScore(fewer.share, true)} for “${fewer.name}”.`;
 }
 
 /** Where lower is better, a run that broke off has no score, so the mean covers only the runs that got through. */
 function leadsByCrashing(leader: RunGroup, rival: RunGroup): boolean {
   const isLost = ({ row, score }: Run): boolean => row.failed && score === null;
-  return shareOf(leader, isLost) - shareOf(rival, isLost) > MAX_SILENT_CRASHES;
+  return servesLess(losing(shareOf(leader, isLost)), losing(shareOf(rival, isLost)));
 }
 
 /** "2.4× the cost", by the first resource that is known. "Roughly" means that the difference may be chance. */
