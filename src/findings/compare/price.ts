@@ -76,7 +76,10 @@ export function choosePrice(
   if (bytes && isLimited && !familyAt(path) && varies(sizes)) return bytes;
   // A design that routes its messages over several links would otherwise seem to send few.
   const isRouted = known.some(({ means }) => varies([means[SENT], means[LINK_CROSSINGS]]));
+  // Beside a declared cost, such as money, messages are no price: whatever they cost is in it, or in the result.
+  const cost = costAxisOf(scaling.variants[0]);
   return listPrices(scaling)
+    .filter(({ metric }) => !cost || metric === cost.id || (metric !== SENT && metric !== BYTES))
     .map((price) =>
       price.metric === SENT && isRouted
         ? { ...price, metric: LINK_CROSSINGS, label: 'Link crossings' }

@@ -174,6 +174,12 @@ describe('the price', () => {
     expect(rows['Best of N with a checker'].remark).toBe('the checker is assumed to be perfect and free');
   });
 
+  it('is never messages where the designs pay the same money', async () => {
+    const { ranking } = await openList(open('design-a-team'), 'communication');
+    expect(Object.keys(ranking.rows)).toHaveLength(4);
+    expect(ranking.price).toBeUndefined();
+  });
+
   it('is not the result in another unit, and is absent where all spend alike', async () => {
     expect((await openList(open('subagent-cost'), 'architecture')).ranking.price?.label).toBe('Time');
     expect((await openList(open('how-far'), 'architecture.routing')).ranking.price).toBeUndefined();
