@@ -14,7 +14,7 @@ import { guardLabels } from '../../../src/app/views/drawing/draw/labels.ts';
 const TIME = 12.3;
 const PHONE = { width: 358, height: 150 };
 
-function look(design: Design) {
+function look(design: Design, size = PHONE) {
   const { data, seek } = drive(scenarioOf(design));
   seek(TIME);
   const scene = data.scenesAt(TIME)[0] as FlowOf<'team'>;
@@ -23,10 +23,10 @@ function look(design: Design) {
     scene,
   );
   const texts: string[] = [];
-  panel.draw(guardLabels({ ...blankSurface, text: (text) => texts.push(text) }, PHONE), {
+  panel.draw(guardLabels({ ...blankSurface, text: (text) => texts.push(text) }, size), {
     x: 0,
     y: 0,
-    ...PHONE,
+    ...size,
   });
   return { data, scene, texts };
 }
@@ -35,15 +35,26 @@ describe('on a phone', () => {
   it.each<[Design, string[]]>([
     [{ agents: 32, roles: 'generalists', talk: 'Everyone' }, ['Queue']],
     [{ agents: 64, roles: 'specialists', talk: 'Hub' }, ['Hub']],
+    [{ agents: 4, roles: 'specialists', talk: 'Nobody' }, []],
     [{ agents: 64, roles: 'orchestrator', talk: 'Hub' }, ['Queue', 'Lead and hub']],
     [{ agents: 2, roles: 'orchestrator', talk: 'Nobody' }, ['Queue', 'Lead']],
     [{ agents: 1, roles: 'orchestrator', talk: 'Gossip' }, ['Queue']],
   ])('%j names its roles and its largest loss', (design, names) => {
     const { scene, texts } = look(design);
     expect(texts.filter((text) => /^(Queue|Hub|Lead( and hub)?)$/.test(text))).toEqual(names);
+    expect(texts).toContain(scene.note.text);
     expect(texts).toContain(describeUse(findLargestLoss(scene.uses)!));
     expect(sum(scene.uses, ({ share }) => share)).toBeCloseTo(1, 9);
   });
+});
+
+it.each([
+  ['Nobody', 'Nobody talks'],
+  ['Everyone', 'Reports by broadcast'],
+  ['Hub', 'Reports through a hub'],
+  ['Gossip', 'Reports by gossip'],
+])('says how a small team talks: %s', (talk, words) => {
+  expect(look({ agents: 4, roles: 'specialists', talk }, { width: 630, height: 440 }).texts).toContain(words);
 });
 
 it('never calls the useful work a loss', () => {

@@ -1,11 +1,12 @@
 /** A team at its desks, with its tasks and reports in the lane between the rows, above the bar of its time. */
 import { range, sum } from 'd3';
-import { degree } from '../../../../../engine/contract/graph.ts';
+import { degree, edgeCount } from '../../../../../engine/contract/graph.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
 import type { Marks } from '../../../drawing/draw/marks.ts';
 import { ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, symbol } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Rect } from '../../../drawing/draw/surface.ts';
+import { textWidth } from '../../../drawing/draw/text.ts';
 import type { PanelContext } from '../panel.ts';
 import { sampleBursts } from './bursts.ts';
 import {
@@ -41,6 +42,7 @@ interface Office {
 /** The most of the office's height that one row of notebooks takes. */
 const BOOK_SHARE = 0.22;
 const BAR_GAP = 8;
+const REMARK_GAP = 10;
 
 /** The agents alternate between the rows from left to right, so that a specialist sits by its queues. A lead is in the middle. */
 function planOffice({ members, lead }: Team, rect: Rect): Office {
@@ -66,6 +68,21 @@ function planOffice({ members, lead }: Team, rect: Rect): Office {
 function findHub({ data: { graph } }: PanelContext): number {
   const hubs = range(graph.n).filter((agent) => degree(graph, agent) > 1);
   return hubs.length === 1 && degree(graph, hubs[0]) === graph.n - 1 ? hubs[0] : -1;
+}
+
+/** In a small team, one frame of gossip looks like one of a broadcast, so words tell them apart. */
+function wordTalk(context: PanelContext): string {
+  const { graph, recording } = context.data;
+  if (!recording.scenario || edgeCount(graph) === 0) return 'Nobody talks';
+  return findHub(context) < 0 ? `Reports by ${recording.scenario.protocol.id}` : 'Reports through a hub';
+}
+
+/** Names the architecture and, if the line has room, how the team talks. */
+function drawCaption(marks: Marks, { note }: Team, talk: string, { x, y, width }: Rect): void {
+  const middle = y + 0.65 * marks.noteSize;
+  const taken = marks.note(note, { x, y: middle }, width) + REMARK_GAP;
+  if (taken + textWidth(talk) <= width)
+    marks.surface.text(talk, x + taken, middle, { fill: marks.palette.soft });
 }
 
 function drawReports(marks: Marks, context: PanelContext, office: Office): LegendItem[] {
@@ -111,7 +128,7 @@ export const teamLayout: FlowLayout<Team> = {
   isUntitled: true,
   draw(marks, room, team, context) {
     const { surface, palette } = marks;
-    const { note, members, lead, uses } = team;
+    const { members, lead, uses } = team;
     const noteRoom = 1.55 * marks.noteSize;
     const barRoom = 2 * LINE_HEIGHT + clamp(0.06 * room.height, 12, 24);
     const height = Math.max(1, room.height - noteRoom - barRoom - BAR_GAP);
@@ -124,7 +141,7 @@ export const teamLayout: FlowLayout<Team> = {
       { ...room, y: room.y + room.height - barRoom, height: barRoom },
       uses,
     );
-    marks.note(note, { x: room.x, y: room.y + 0.65 * marks.noteSize }, room.width);
+    drawCaption(marks, team, wordTalk(context), room);
     drawRivers(marks, team, routing, clamp(0.6 * radius, 1.5, 6));
     drawLinks(marks, context, desks, laneY);
     drawHandovers(marks, context, team, routing);

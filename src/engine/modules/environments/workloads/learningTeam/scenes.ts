@@ -1,4 +1,3 @@
-import { edgeCount } from '../../../../contract/graph.ts';
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import type { FlowScene } from '../../../../contract/scene.ts';
 import { isStrong, type Values } from './params.ts';
@@ -17,7 +16,6 @@ export function teamScene(state: TeamState, host: Host, values: Values): FlowSce
   const roles = rolesOf(host, values);
   const hasSpecialists = roles === 'specialists';
   const lead = findLead(state, host, values);
-  const isSilent = host.n > 1 && edgeCount(host.graph) === 0;
   const teamSeconds = host.n * host.now;
   return {
     kind: 'flow',
@@ -25,7 +23,7 @@ export function teamScene(state: TeamState, host: Host, values: Values): FlowSce
     label: 'Team',
     main: true,
     isLabelled: true,
-    note: { text: ARCHITECTURES[roles] + (isSilent ? ', and nobody talks' : '') },
+    note: { text: ARCHITECTURES[roles] },
     queues: (hasSpecialists ? queues : [queues[0]]).map(({ length }) => length),
     ...(lead !== NO_AGENT && { lead }),
     members: jobs.map((job, agent) => ({
