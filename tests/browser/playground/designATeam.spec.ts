@@ -35,6 +35,10 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
   await expect(pressedIn(page)).toHaveText(chosen);
   await expect(playground.title).toHaveText('Design a team');
   await expect(page.locator('.small-curve')).toContainText('Orchestrator');
+  await page.getByRole('switch', { name: 'Liars' }).check();
+  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('Liar');
+  await page.setViewportSize({ width: 1280, height: 585 });
+  await expect(page.getByRole('switch', { name: 'Surges' })).toBeInViewport({ ratio: 1 });
 });
 
 test('a phone shows one row at a time', { tag: '@all' }, async ({ playground, page }) => {

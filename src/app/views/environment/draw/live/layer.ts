@@ -1,5 +1,6 @@
 /** The layer over every scene that shows which agents are down or selected, and their messages. */
 import { leastIndex } from 'd3';
+import { LYING } from '../../../../../engine/contract/host.ts';
 import type { GraphNode, PlotPoint, Scene } from '../../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../../drawing/draw/legend.ts';
 import { ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
@@ -86,7 +87,8 @@ function drawByzantine(surface: Surface, context: PanelContext, areas: readonly 
     surface.path({ fill: colour, stroke: palette.paper, width: 1.2 }, (path) =>
       symbol(path, 'triangle', x + 0.7 * radius, y - 0.55 * radius, clamp(0.45 * radius, 3.5, 9)),
     );
-  return marked.length > 0 ? [{ label: 'Byzantine', mark: 'symbol', symbol: 'triangle', colour }] : [];
+  const label = marked.every(({ agent = -1 }) => byzantine[agent] === LYING) ? 'Liar' : 'Byzantine';
+  return marked.length > 0 ? [{ label, mark: 'symbol', symbol: 'triangle', colour }] : [];
 }
 
 function marksOf(scene: Scene): readonly (PlotPoint | GraphNode)[] {
