@@ -108,6 +108,8 @@ export interface WorkflowNode {
   accuracy?: Rate;
   /** It judges the result that it is given. A node with neither this nor an accuracy passes that result on. */
   check?: Check;
+  /** The first rate of a check, which the editor keeps here until it has the second. It has no effect on a run. */
+  draftCheck?: Partial<Check>;
   /** Default: "each". */
   work?: Work;
   /** Default: "cheap". The strong model multiplies the node's price and time. */

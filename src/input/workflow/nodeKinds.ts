@@ -6,8 +6,10 @@ import {
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
 import { rejectValue } from '../../engine/contract/values.ts';
+import { modelOf, type StrongFor } from '../../engine/contract/workflowRates.ts';
 import { listSome, quote } from '../report.ts';
 import { ASSUMED_TIME, ASSUMED_TOKENS } from './kinds.ts';
+import { mapNodes } from './wiring.ts';
 
 const WORK_KINDS = ['model', 'tool', 'none'] as const;
 export type WorkKind = (typeof WORK_KINDS)[number];
@@ -51,6 +53,15 @@ export function withWorkKind(node: WorkflowNode, kind: WorkKind): WorkflowNode {
   const stillAssumed = assumed.filter((key) => key !== 'kind');
   return stillAssumed.length > 0 ? { ...changed, assumed: stillAssumed } : changed;
 }
+
+/** Writes into each node the model that `strongFor` gives it. */
+export const withModelsOf = (workflow: Workflow, strongFor: StrongFor = 'marked'): Workflow => ({
+  ...workflow,
+  nodes: mapNodes(workflow.nodes, (node, name) => ({
+    ...node,
+    model: name !== START && modelOf(node, strongFor) === 'strong' ? 'strong' : undefined,
+  })),
+});
 
 export const listWorkNodes = ({ nodes }: Workflow): string[] =>
   Object.keys(nodes).filter((name) => name !== START);

@@ -1,6 +1,7 @@
 /** Makes a node's input tokens include what the nodes before it have written, as terms "NODE.output" of its law. */
 import { type Amount, START, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { hasCopies } from '../../engine/contract/workflowRates.ts';
+import { asLaw } from './copies.ts';
 import { listTargets } from './wiring.ts';
 
 type Nodes = Workflow['nodes'];
@@ -41,8 +42,7 @@ export function renameOutputs(amount: Amount, rename: (name: string) => string |
 /** Where as many copies read as have written, each reads one of them. */
 export function withOutputsRead(nodes: Nodes, name: string, writers: readonly string[]): WorkflowNode {
   const node = nodes[name];
-  const { input = 0 } = node;
-  const law = typeof input === 'number' ? { base: input } : input;
+  const law = asLaw(node.input);
   const isPaired = (writer: string): boolean => node.copies === 'width' && nodes[writer].copies === 'width';
   const terms = writers.map((writer) => [`${writer}.output${isPaired(writer) ? '/width' : ''}`, 1]);
   return { ...node, input: { ...law, per: { ...law.per, ...Object.fromEntries(terms) } } };

@@ -88,10 +88,9 @@ function connect(nodes: Nodes, name: string): Nodes {
   if (to.length === 0) throw new RangeError(`${name} has nothing to check, because no node works before it`);
   if (to.every((source) => nodes[source].work === 'best')) return nodes;
   const back = { to, ifRejected: true, atMost: ASSUMED_REPEATS };
-  return {
-    ...nodes,
-    [decision]: { ...node, next: [back, ...next], assumed: [...(node.assumed ?? []), 'loop'] },
-  };
+  // Only an arrow that the chart lacks leaves the routing of a check assumed.
+  const assumed = [...new Set([...(node.assumed ?? []), 'routing' as const, 'loop' as const])];
+  return { ...nodes, [decision]: { ...node, next: [back, ...next], assumed } };
 }
 
 /** Gives each check a branch for its rejections, if it lacks one. */
@@ -102,13 +101,22 @@ export const connectChecks = (workflow: Workflow): Workflow => ({
     .reduce(connect, workflow.nodes),
 });
 
-/** Without a check, its branch is taken by chance again, with an assumed probability. */
+/** The node without its branch for rejections. */
+export const withoutRejection = ({ next, assumed, ...node }: WorkflowNode): WorkflowNode => ({
+  ...node,
+  next: next?.filter(({ ifRejected }) => !ifRejected),
+  assumed: assumed?.filter((key) => key !== 'routing' && key !== 'loop'),
+});
+
+/** Without a check, the arrow that it has added goes, and one of the chart is taken by chance again. */
 export function withCheck(workflow: Workflow, name: string, check: Check | undefined): Workflow {
   const nodes = { ...workflow.nodes, [name]: { ...workflow.nodes[name], check } };
   const decision = findDecision(nodes, name);
   const { next = [], assumed = [] } = nodes[decision];
   if (check) return { ...workflow, nodes: connect(nodes, name) };
   if (!sendsBack(nodes[decision])) return { ...workflow, nodes };
+  if (assumed.includes('routing'))
+    return { ...workflow, nodes: { ...nodes, [decision]: withoutRejection(nodes[decision]) } };
   const drawn = next.map(({ p: _p, ifRejected: _ifRejected, ...branch }) => branch);
   const freed: WorkflowNode = {
     ...nodes[decision],

@@ -25,6 +25,8 @@ const check = { catches: 0.8, falseRejections: 0.1 };
 /** As it is stored, and accepted by the engine. */
 const stored = (workflow: Workflow): Workflow => planWorkflow(JSON.parse(JSON.stringify(workflow))).workflow;
 const team = importWorkflow(TEAM);
+const LOOPED = `${TEAM}\nReviewer -->|no| Worker\nReviewer -->|yes| Done([Done])`;
+const looped = importWorkflow(LOOPED);
 const [, , WORKER] = Object.keys(team.nodes);
 const rejectionOf = ({ nodes }: Workflow, name: string) =>
   nodes[name].next?.find(({ ifRejected }) => ifRejected);
@@ -51,7 +53,23 @@ describe('a typed rate', () => {
 
 describe('a check', () => {
   it('waits for both of its rates', () => {
-    expect(withCheckRates(team, 'Reviewer', { catches: 0.8 })).toBe(team);
+    const half = stored(withCheckRates(team, 'Reviewer', { catches: 0 }));
+    expect(half.nodes.Reviewer.draftCheck).toEqual({ catches: 0 });
+    expect(half.nodes.Reviewer.check).toBeUndefined();
+    expect(stored(withCheckRates(half, 'Reviewer', check)).nodes.Reviewer.draftCheck).toBeUndefined();
+    expect(stored(withCheckRates(half, 'Reviewer', {})).nodes.Reviewer.draftCheck).toBeUndefined();
+  });
+
+  it('takes away the arrow that it added, and leaves that of the chart', () => {
+    const undo = (chart: Workflow) =>
+      stored(withCheckRates(withCheckRates(chart, 'Reviewer', check), 'Reviewer', { catches: 0.8 }));
+    expect(listPaths(undo(team))).toEqual(listPaths(team));
+    expect(undo(looped).nodes.Reviewer.next).toHaveLength(2);
+  });
+
+  it('sends work further back once the step that redid it is removed', () => {
+    const shorter = stored(withoutStep(withCheckRates(looped, 'Reviewer', check), WORKER));
+    expect(rejectionOf(shorter, 'Reviewer')?.to).toEqual(['Planner']);
   });
 
   it.each([
@@ -112,6 +130,7 @@ it('adds, renames and removes a step of a chain', () => {
     'Coder Editor',
   ]);
   expect(() => withName(longer, 'Editor', 'Coder')).toThrow('not in use');
+  expect(() => withName(longer, 'Editor', ' ')).toThrow('Name: ""; expected 1 to 60 characters');
   expect(canRemove(importWorkflow('flowchart LR\nn{n} --> a & b'), 'n')).toBe(false);
 });
 
@@ -126,5 +145,30 @@ it('keeps the values of nodes that a new chart names alike', () => {
   expect(stored(workflow).nodes).toMatchObject({
     Planner: { seconds: 9, accuracy: 0.9 },
     Reviewer: { check, next: [{ to: [WORKER], ifRejected: true }, { to: ['Writer'] }] },
+  });
+});
+
+describe('a second paste of the same chart', () => {
+  const repeats = `To ${WORKER} at most`;
+  const paste = (chart: string, before: Workflow) =>
+    stored(keepValues(importWorkflow(chart), stored(before)).workflow);
+
+  it.each([TEAM, LOOPED])('leaves a divided job, its repeats and what is read as they were', (chart) => {
+    let edited = choose(importWorkflow(chart), WORKER, 'Copies', 'Divide one job');
+    edited = withCheckRates(withAccuracy(edited, WORKER, 0.6), 'Reviewer', check);
+    edited = fieldOf(edited, 'Reviewer', repeats).set('5');
+    edited = choose(edited, 'Reviewer', 'Reads its predecessors’ output', 'No');
+    const { nodes } = paste(chart, edited);
+    for (const name of [WORKER, 'Reviewer']) {
+      const { assumed: _assumed, ...values } = stored(edited).nodes[name];
+      expect(nodes[name]).toEqual({ ...values, assumed: nodes[name].assumed });
+    }
+  });
+
+  it('keeps a typed probability, unless the chart now states one', () => {
+    const edited = fieldOf(looped, 'Reviewer', `To ${WORKER}`).set('10');
+    const chanceIn = (chart: string) => fieldOf(paste(chart, edited), 'Reviewer', `To ${WORKER}`).text;
+    expect(chanceIn(LOOPED)).toBe('10');
+    expect(chanceIn(LOOPED.replace('|no|', '|30%|').replace('|yes|', '|70%|'))).toBe('30');
   });
 });

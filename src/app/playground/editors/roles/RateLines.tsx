@@ -1,12 +1,6 @@
 import { type ReactNode, useState } from 'react';
-import {
-  type Check,
-  type Model,
-  models,
-  type Rate,
-  type Workflow,
-} from '../../../../engine/contract/workflow.ts';
-import { hasRate } from '../../../../engine/contract/workflowRates.ts';
+import { type Model, models, type Rate, type Workflow } from '../../../../engine/contract/workflow.ts';
+import { hasAccuracy } from '../../../../engine/contract/workflowRates.ts';
 import { listPredecessors } from '../../../../input/workflow/predecessors.ts';
 import { looksLikeCheck } from '../../../../input/workflow/rejections.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
@@ -42,29 +36,26 @@ interface RateLinesProps {
 /** A node's accuracy, or the two rates of its check, with a field for each model. */
 export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode {
   const node = workflow.nodes[name];
-  /** A check needs both rates, so the first waits here for the second. */
-  const [waiting, setWaiting] = useState<Partial<Check>>({});
+  const check = node.check ?? node.draftCheck;
+  const hasRates = check !== undefined || node.accuracy !== undefined;
   /** Which rates the user has chosen to give. It counts only while the node has none. */
   const [chosen, choose] = useState<boolean>();
-  const isCheck = hasRate(node) ? node.check !== undefined : (chosen ?? looksLikeCheck(workflow.nodes, name));
-  const rates: Partial<Record<RateKey, Rate>> = { accuracy: node.accuracy, ...(node.check ?? waiting) };
+  const isCheck = hasRates ? check !== undefined : (chosen ?? looksLikeCheck(workflow.nodes, name));
+  const rates: Partial<Record<RateKey, Rate>> = { accuracy: node.accuracy, ...check };
 
-  async function setRate(key: RateKey, model: Model, text: string): Promise<void> {
-    let given = waiting;
+  function setRate(key: RateKey, model: Model, text: string): Promise<void> {
     choose(isCheck);
-    await commit((latest) => {
-      const { accuracy, check = waiting } = latest.nodes[name];
+    return commit((latest) => {
+      const { accuracy, draftCheck, check: given = draftCheck } = latest.nodes[name];
       if (key === 'accuracy') return withAccuracy(latest, name, withTypedRate(accuracy, key, model, text));
-      given = { ...check, [key]: withTypedRate(check[key], key, model, text) };
-      return withCheckRates(latest, name, given);
+      return withCheckRates(latest, name, { ...given, [key]: withTypedRate(given?.[key], key, model, text) });
     }, `${RATE_LABELS[key]} set to ${text}`);
-    setWaiting(given.catches === undefined || given.falseRejections === undefined ? given : {});
   }
 
   /** The former rates go, or they would stay in force unseen. */
   function changeDuty(checks: boolean): void {
     choose(checks);
-    if (hasRate(node))
+    if (hasRates)
       commit((latest) => withAccuracy(latest, name, undefined), 'rates removed').catch(() => undefined);
   }
 
@@ -102,6 +93,9 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
       ))}
       {isCheck && missing.length === 1 && (
         <p className="muted">It checks once {RATE_LABELS[missing[0]]} has a value too.</p>
+      )}
+      {isCheck && !node.check && hasAccuracy(workflow) && looksLikeCheck(workflow.nodes, name) && (
+        <p className="muted">Without both rates, it sends work back by chance, which only adds errors.</p>
       )}
     </>
   );

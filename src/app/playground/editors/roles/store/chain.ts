@@ -1,9 +1,15 @@
 /** Adds, removes and renames the steps of a chain. Any other change of a workflow's shape takes a new chart. */
 import { rejectValue } from '../../../../../engine/contract/values.ts';
-import { END, START, type Workflow, type WorkflowNode } from '../../../../../engine/contract/workflow.ts';
+import {
+  END,
+  MAX_NAME_LENGTH,
+  START,
+  type Workflow,
+  type WorkflowNode,
+} from '../../../../../engine/contract/workflow.ts';
 import { withWorkKind } from '../../../../../input/workflow/nodeKinds.ts';
 import { renameOutputs } from '../../../../../input/workflow/predecessors.ts';
-import { withCheck } from '../../../../../input/workflow/rejections.ts';
+import { connectChecks, withCheck, withoutRejection } from '../../../../../input/workflow/rejections.ts';
 import { mapNodes } from '../../../../../input/workflow/wiring.ts';
 
 /** The only node that a run goes on to, apart from rework. Undefined if there are several. */
@@ -63,12 +69,20 @@ export function withoutStep(workflow: Workflow, name: string): Workflow {
   const onward = findOnward(workflow.nodes[name]) ?? END;
   const unchecked = workflow.nodes[name].check ? withCheck(workflow, name, undefined) : workflow;
   const { [name]: _removed, ...nodes } = unchecked.nodes;
-  return { ...workflow, nodes: mapNodes(nodes, (node) => redirect(node, name, onward)) };
+  // Rejections would otherwise go straight back to their check, and nothing would be redone.
+  const losesRework = ({ next = [] }: WorkflowNode): boolean =>
+    nodes[onward]?.check !== undefined && next.some(({ to, ifRejected }) => ifRejected && to.includes(name));
+  const rest = mapNodes(nodes, (node) =>
+    redirect(losesRework(node) ? withoutRejection(node) : node, name, onward),
+  );
+  return connectChecks({ ...workflow, nodes: rest });
 }
 
 export function withName(workflow: Workflow, name: string, text: string): Workflow {
   const renamed = text.trim();
   if (renamed === name) return workflow;
+  if (renamed === '' || renamed.length > MAX_NAME_LENGTH)
+    rejectValue('Name', renamed, `1 to ${MAX_NAME_LENGTH} characters`);
   if (renamed === END || Object.hasOwn(workflow.nodes, renamed))
     rejectValue('Name', renamed, 'one that is not in use');
   const entries = Object.entries(workflow.nodes).map(([other, node]) => [

@@ -8,9 +8,9 @@ import { patterns } from '../../../../../engine/contract/workflowPatterns.ts';
 import { hasAccuracy, type StrongFor } from '../../../../../engine/contract/workflowRates.ts';
 import { listWorkflowControls } from '../../../../../document/workflowControls.ts';
 import { type Catalog, findParameter } from '../../../../../document/parameters.ts';
+import { withModelsOf } from '../../../../../input/workflow/nodeKinds.ts';
 import type { PlaygroundController } from '../../../store/controller.ts';
 import { acceptedSettings } from '../../../store/state.ts';
-import { withModelsOf } from './rates.ts';
 
 export type Edit = (latest: Workflow) => Workflow;
 

@@ -21,7 +21,7 @@ import {
 } from '../../../../../input/workflow/predecessors.ts';
 import { connectChecks, withCheck } from '../../../../../input/workflow/rejections.ts';
 import { findReached, runsOut } from '../../../../../input/workflow/wiring.ts';
-import { withCopies } from './copies.ts';
+import { withCopies } from '../../../../../input/workflow/copies.ts';
 import { type ChoiceSpec, listFlowChoices, type OptionSpec, withNode } from './flowChoices.ts';
 
 interface NodeOption {

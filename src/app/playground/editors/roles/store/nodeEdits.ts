@@ -13,7 +13,7 @@ import {
 import { withContext } from '../../../../../input/report.ts';
 import { formatNumber } from '../../../../common/format.ts';
 import { parseQuantity } from '../../../../common/store/quantity.ts';
-import { asLaw, dividesByWidth, withCopies } from './copies.ts';
+import { asLaw, dividesByWidth, withCopies } from '../../../../../input/workflow/copies.ts';
 
 const MAX_SECONDS = 86_400;
 const MAX_TOKENS = 10_000_000;

@@ -4,13 +4,11 @@ import {
   type Model,
   models,
   type Rate,
-  START,
   type Workflow,
+  type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
-import { modelOf, type StrongFor } from '../../../../../engine/contract/workflowRates.ts';
 import { withWorkKind, workKindOf } from '../../../../../input/workflow/nodeKinds.ts';
 import { withCheck } from '../../../../../input/workflow/rejections.ts';
-import { mapNodes } from '../../../../../input/workflow/wiring.ts';
 import { parseTypedNumber } from '../../../../common/store/typedNumber.ts';
 import { withNode } from './flowChoices.ts';
 
@@ -50,29 +48,21 @@ export function withTypedRate(
 const confirmKind = (workflow: Workflow, name: string): Workflow =>
   withNode(workflow, name, withWorkKind(workflow.nodes[name], workKindOf(workflow.nodes[name])));
 
-/** A node either makes a result or checks one. */
-export function withAccuracy(workflow: Workflow, name: string, accuracy: Rate | undefined): Workflow {
+/** A node either makes a result or checks one, so its earlier rates go. */
+function withOnly(workflow: Workflow, name: string, rates: WorkflowNode): Workflow {
   const unchecked = workflow.nodes[name].check ? withCheck(workflow, name, undefined) : workflow;
-  return confirmKind(withNode(unchecked, name, { ...unchecked.nodes[name], accuracy }), name);
+  const { accuracy: _accuracy, draftCheck: _draftCheck, ...node } = unchecked.nodes[name];
+  return confirmKind(withNode(unchecked, name, { ...node, ...rates }), name);
 }
+
+export const withAccuracy = (workflow: Workflow, name: string, accuracy: Rate | undefined): Workflow =>
+  withOnly(workflow, name, { accuracy });
 
 /** The node checks only once it has both rates. */
-export function withCheckRates(
-  workflow: Workflow,
-  name: string,
-  { catches, falseRejections }: Partial<Check>,
-): Workflow {
+export function withCheckRates(workflow: Workflow, name: string, rates: Partial<Check>): Workflow {
+  const { catches, falseRejections } = rates;
   if (catches === undefined || falseRejections === undefined)
-    return workflow.nodes[name].check ? withCheck(workflow, name, undefined) : workflow;
-  const maker = withNode(workflow, name, { ...workflow.nodes[name], accuracy: undefined });
-  return confirmKind(withCheck(maker, name, { catches, falseRejections }), name);
+    return withOnly(workflow, name, (catches ?? falseRejections) === undefined ? {} : { draftCheck: rates });
+  const before = workflow.nodes[name].check ? workflow : withOnly(workflow, name, {});
+  return withCheck(before, name, { catches, falseRejections });
 }
-
-/** Writes into each node the model that `strongFor` gives it. */
-export const withModelsOf = (workflow: Workflow, strongFor: StrongFor): Workflow => ({
-  ...workflow,
-  nodes: mapNodes(workflow.nodes, (node, name) => ({
-    ...node,
-    model: name !== START && modelOf(node, strongFor) === 'strong' ? 'strong' : undefined,
-  })),
-});

@@ -139,6 +139,7 @@ const node = objectOf({
   assumed,
   accuracy: rate,
   check: objectOf({ catches: rate, falseRejections: rate }, 'catches', 'falseRejections'),
+  draftCheck: objectOf({ catches: rate, falseRejections: rate }),
   work: oneOf(...works),
   model: oneOf(...models),
 });

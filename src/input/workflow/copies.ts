@@ -1,5 +1,5 @@
 /** Changes a node's copies, or what they do, and keeps its amounts meaning what the table shows. */
-import type { Amount, Law, WorkflowNode } from '../../../../../engine/contract/workflow.ts';
+import type { Amount, Law, WorkflowNode } from '../../engine/contract/workflow.ts';
 
 export const asLaw = (amount: Amount = 0): Law => (typeof amount === 'number' ? { base: amount } : amount);
 
