@@ -35,6 +35,7 @@ interface WorkflowFacts {
   hasAccuracy: boolean;
   /** The idealization that its success depends on most. */
   assumption?: string;
+  hasAssumedTokens?: boolean;
 }
 
 const WITHOUT_RATES: WorkflowFacts = {
@@ -86,6 +87,9 @@ function readFacts(graph: string): WorkflowFacts {
       idleRoles: findIdleRoles(workflow),
       hasAccuracy: isRated,
       assumption: isRated ? findAssumption(workflow) : undefined,
+      hasAssumedTokens: Object.values(workflow.nodes).some(({ assumed }) =>
+        assumed?.some((key) => key === 'input' || key === 'output'),
+      ),
     };
   } catch {
     // The engine says what is wrong with a workflow that is being edited.

@@ -30,5 +30,5 @@ export function routeFiles(files: File[]): Promise<void> {
 export async function routePasted(text: string, files: File[]): Promise<void> {
   const textFile = new File([text], 'pasted text');
   if ((await openOwnFiles(files.length > 0 ? files : [textFile])) || !MERMAID_KEYWORD.test(text)) return;
-  await (await import('../common/store/flowcharts.ts')).offerFlowchart([textFile]);
+  await (await import('../common/store/flowcharts.ts')).offerPastedChart(text);
 }

@@ -96,3 +96,7 @@ export interface WorkflowPicture {
   /** The workflow as JSON. The layout is computed again when it changes. */
   source: string;
 }
+
+/** A node's name with its number of copies, which takes the place of a closing "×N". */
+export const countCopies = (name: string, copies: number): string =>
+  `${name.replace(/(?: ?×| x) ?[nk]$| \([×x] ?[nk]\)$/i, '')} ×${copies}`;

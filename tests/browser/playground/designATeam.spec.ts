@@ -64,5 +64,5 @@ test('Build opens a pasted Mermaid chart, and refuses other text', async ({ lab,
     'aria-current',
     'page',
   );
-  await expect(page.getByText('pasted text').first()).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Your chart' })).toBeVisible();
 });

@@ -76,10 +76,13 @@ test('a pasted team gets its success from the table of roles', async ({ playgrou
   // The exact value is 80.2%.
   await expect(page.getByText(/success is (79|80|81|82)%/).first()).toBeVisible();
   for (const name of ['Success', 'Cost per success', 'Time per run']) await expect(dots(name)).toBeVisible();
-  await expect(page.getByText('One agent', { exact: true })).toHaveCount(3);
-  await expect(page.getByText(/^Assumes parts fail independently/)).toBeVisible();
-  await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeVisible();
+  await expect(page.getByText('One strong agent', { exact: true })).toHaveCount(3);
+  await expect(playground.chart('Success against Width')).toContainText('LLM workflow');
+  await expect(page.getByText(/^Assumes parts fail independently.*assumed token counts/)).toBeVisible();
+  await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeInViewport();
 
   await playground.click('Undo');
   await expect(page.getByRole('textbox', { name: 'Reviewer: False rejections, cheap' })).toHaveValue('');
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: 'Reviewer: Catches, cheap' })).toHaveValue('80%');
 });

@@ -19,3 +19,7 @@ export async function offerFlowchart(files: readonly File[]): Promise<boolean> {
   openInPlayground(files[0]);
   return true;
 }
+
+/** The file's name becomes the title. */
+export const offerPastedChart = (text: string): Promise<boolean> =>
+  offerFlowchart([new File([text], 'your chart')]);

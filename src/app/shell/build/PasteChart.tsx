@@ -1,7 +1,7 @@
 import { type ReactNode, useState } from 'react';
 import { Dialog } from '../../common/Dialog.tsx';
 import { showError } from '../../common/store/errors.ts';
-import { offerFlowchart } from '../../common/store/flowcharts.ts';
+import { offerPastedChart } from '../../common/store/flowcharts.ts';
 
 const PLACEHOLDER = 'flowchart LR\n  Plan --> Write --> Review\n  Review -->|rejected| Write';
 
@@ -10,7 +10,7 @@ export function PasteChart({ onClose }: { onClose(): void }): ReactNode {
   const [text, setText] = useState('');
   const [isRefused, setRefused] = useState(false);
   async function open(): Promise<void> {
-    setRefused(!(await offerFlowchart([new File([text], 'pasted text')])));
+    setRefused(!(await offerPastedChart(text)));
   }
   return (
     <Dialog title="Paste a Mermaid chart" onClose={onClose}>

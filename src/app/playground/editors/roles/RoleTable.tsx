@@ -54,7 +54,10 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
       <summary>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
       <div className="roles-rows">
         <div className="role-line roles-heading" aria-hidden>
+          <span>Role</span>
           <span>Time</span>
+          <span className="role-model">Model</span>
+          <span className="role-rate">Rate with the model</span>
           <span>Cheap</span>
           <span>Strong</span>
         </div>

@@ -7,6 +7,7 @@ import { maxIndex, rollups } from 'd3';
 import {
   type CopyState,
   copyStyles,
+  countCopies,
   type PicturedCopy,
   type PicturedNode,
 } from '../../../../../engine/contract/workflowPicture.ts';
@@ -212,7 +213,7 @@ function fitHeading(
   { name, copies, visits }: PicturedNode,
   box: Rect,
 ): NonNullable<ReturnType<typeof fitName>> {
-  const counted = copies.length > 1 ? `${name} ×${copies.length}` : name;
+  const counted = copies.length > 1 ? countCopies(name, copies.length) : name;
   const forms = visits > 1 ? [`${counted}, pass ${visits}`, counted, name] : [counted, name];
   const maxLines = box.height >= MIN_WRAPPED_HEIGHT ? 2 : 1;
   for (const form of forms) {

@@ -4,7 +4,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { Schedule, ScheduleScene } from '../../../../contract/scene.ts';
-import { copyStyles } from '../../../../contract/workflowPicture.ts';
+import { copyStyles, countCopies } from '../../../../contract/workflowPicture.ts';
 import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
 import { copiesOf, nameCopy, type Plan, type PlannedNode } from './plan.ts';
 import type { Span } from './provider.ts';
@@ -68,7 +68,7 @@ function describeLane(node: PlannedNode, copy: number, width: number): Lane {
   const copies = copiesOf(node, width);
   if (copies <= MAX_NAMED_COPIES) return { name, isNamed: copies === 1 };
   const isNamed = copy === Math.floor(copies / 2);
-  return { name, isNamed, label: isNamed ? `${node.name} ×${copies}` : '' };
+  return { name, isNamed, label: isNamed ? countCopies(node.name, copies) : '' };
 }
 
 function listBars(moment: Moment, laneOf: (call: number) => number): Bar[] {

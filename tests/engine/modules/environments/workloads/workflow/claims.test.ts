@@ -9,6 +9,7 @@ import {
 import { workflowScaling } from '../../../../../../src/engine/modules/environments/workloads/workflow/scaling.ts';
 import { openWorld } from '../../../../../../src/engine/open.ts';
 import { metricValues, verdictOf } from '../../../../../../src/engine/kernel/outcome.ts';
+import { countCopies } from '../../../../../../src/engine/contract/workflowPicture.ts';
 import { scenarioOf, settingsWith, simulate, to, workflowOf } from './helpers.ts';
 
 const wide: WorkflowNode = { copies: 'width', seconds: 2 };
@@ -50,7 +51,7 @@ describe('the scaling', () => {
       cost: 'environment.cost-per-success',
     });
     expect(firstOf({ ...wide, accuracy: 0.5 })?.yardstick).toBeUndefined();
-    expect(firstOf({ ...wide, accuracy: 0.5, work: 'vote' })?.yardstick?.label).toBe('One agent');
+    expect(firstOf({ ...wide, accuracy: 0.5, work: 'vote' })?.yardstick?.label).toBe('One strong agent');
   });
 
   it('is against the failure rate only if nothing depends on the width', () => {
@@ -259,4 +260,24 @@ describe('a rate', () => {
   ])('is refused in %j', (b, message) => {
     expect(() => planWorkflow(workflowOf({ a: { accuracy: 0.5, next: to('b') }, b }))).toThrow(message);
   });
+});
+
+it('warns that a check has no errors to catch until a node has an accuracy', () => {
+  const review: WorkflowNode = {
+    check: { catches: 0.8, falseRejections: 0.1 },
+    next: [{ to: ['write'], ifRejected: true, atMost: 1 }, { to: ['end'] }],
+  };
+  const warningsAt = (accuracy?: number) =>
+    openWorld(scenarioOf(workflowOf({ write: { accuracy, next: to('review') }, review }), 1)).warnings;
+  expect(warningsAt()).toEqual([expect.stringContaining('the errors that review would catch')]);
+  expect(warningsAt(0.5)).toEqual([]);
+});
+
+it('counts a node’s copies in place of the "×N" in its name', () => {
+  expect(['Worker ×N', 'Worker (xK)', 'Worker', 'Taxon'].map((name) => countCopies(name, 4))).toEqual([
+    'Worker ×4',
+    'Worker ×4',
+    'Worker ×4',
+    'Taxon ×4',
+  ]);
 });
