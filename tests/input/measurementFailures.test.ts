@@ -27,7 +27,8 @@ describe('a service that refuses all but 400 requests a second', () => {
     counted,
     tableOf('Requests/s,Failures/s', (n) => [rate(n), failed(n)]),
     tableOf('qps,Error %', (n) => [rate(n), `${(10 * failed(n)) / n}%`]),
-    tableOf('rps,error_rate', (n) => [rate(n), failed(n) / (10 * n)]),
+    tableOf('rps,error_fraction', (n) => [rate(n), failed(n) / (10 * n)]),
+    tableOf('rps,error_rate,Failures/s', (n) => [rate(n), (failed(n) / (10 * n)).toFixed(2), failed(n)]),
     tableOf('rps,success_rate', (n) => [rate(n), 1 - failed(n) / (10 * n)]),
     tableOf('rps,successful_requests,errors', (n) => [rate(n), 60 * (10 * n - failed(n)), 60 * failed(n)]),
     tableOf('goodput,requests,failures', (n) => [rate(n) - failed(n), 600 * n, 60 * failed(n)]),
@@ -50,6 +51,13 @@ describe('a service that refuses all but 400 requests a second', () => {
     expect(answersTo(counted.replace('rps', 'throughput'))).toEqual([served, sent]);
   });
 
+  it('is asked about if its error rate may be a fraction or a percentage, unless that hardly matters', () => {
+    const text = tableOf('rps,error_rate', (n) => [rate(n), failed(n) / (10 * n)]);
+    expect(questionOf(text).text).toContain('Unless "error_rate" is in percent, 88%');
+    expect(answersTo(text)).toEqual([served, sent]);
+    expect(read(tableOf('rps,error_rate', (n) => [rate(n), failed(n) / 1e5])).curves).toEqual([sent]);
+  });
+
   it('is asked about if the failed share is unknown, unless only a few requests failed', () => {
     const text = tableOf('rps,errors', (n) => [rate(n), 2 + 60 * failed(n)]);
     expect(answersTo(text)).toEqual([': 10,101 20,200 40,400', sent]);
@@ -70,11 +78,31 @@ it.each([
   ['failed', '0 0 1 1'],
   ['failed_operations', '0 3 14 41'],
   ['requests,errors,error_rate', '5880,0,0 11400,11,0.1 21000,42,0.2 31200,250,0.8'],
+  ['top1_error_pct', '23.9 24.1 24.6 26.2'],
   ['status', 'NOERROR NOERROR NOERROR NOERROR'],
 ])('reads a healthy load test as it stands, beside %s', (names, cells) => {
   const points = ['10,98', '20,190', '40,350', '80,520'];
   const rows = points.map((point, i) => [point, cells.split(' ')[i]]);
   expect(read(toCsv(`users,rps,${names}`, rows)).curves).toEqual([`: ${points.join(' ')}`]);
+});
+
+it('asks about errors beside a latency only if they may be many', () => {
+  const tableOf = (names: string, errors: number) =>
+    `users,${names}\n10,21,0\n20,24,1\n40,33,0\n80,58,${errors}`;
+  expect(read(tableOf('latency_ms,errors', 7)).curves).toEqual([': 10,21 20,24 40,33 80,58']);
+  expect(answersTo(tableOf('latency_ms,errors', 900))[0]).toBe(': 10,21 20,24 40,33');
+  expect(answersTo(tableOf('latency_s,errors', 7))[0]).toBe(': 10,21 40,33');
+  expect(answersTo(tableOf('latency_ms,errors/s', 7))[0]).toBe(': 10,21 40,33');
+});
+
+it('reads the serving benchmark’s own throughput, which has no failures in it', () => {
+  const runs = [1, 2, 4, 8].map((n) => ({
+    max_concurrency: n,
+    completed: n < 8 ? 100 : 70,
+    failed: n < 8 ? 0 : 30,
+    output_throughput: 50 * n - n * n,
+  }));
+  expect(read(JSON.stringify(runs)).curves).toEqual([': 1,49 2,96 4,184 8,336']);
 });
 
 it('asks before it takes failures out of an LLM server’s request throughput, which has none', () => {
@@ -85,6 +113,13 @@ it('asks before it takes failures out of an LLM server’s request throughput, w
 it('asks whether a run that did not pass broke off', () => {
   const text = 'agents,time_s,result\n1,107,pass\n2,57,pass\n4,32,pass\n8,19,pass\n8,21,fail';
   expect(answersTo(text)).toEqual([': 1,107 2,57 4,32', ': 1,107 2,57 4,32 8,19 8,21']);
+});
+
+it('leaves out one such run among many, without a question', () => {
+  const passed = [1, 2, 4].flatMap((n) => Array.from({ length: 30 }, (_, i) => [n, 400 / n + i, 'pass']));
+  expect(read(toCsv('agents,time_s,result', [...passed, [4, 3, 'fail']])).curves).toEqual([
+    `: ${passed.map(([n, time]) => `${n},${time}`).join(' ')}`,
+  ]);
 });
 
 it('names a corrected rate of work, so that either answer can be given', () => {

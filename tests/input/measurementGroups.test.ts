@@ -207,11 +207,18 @@ describe('a cell that says how its run ended', () => {
     },
   );
 
-  it.each(['', 'NaN'])('is asked about if it reads "%s"', (cell) => {
-    const { answers } = questionOf(tableWith(cell));
-    expect(answers.map((answer) => read(tableWith(cell), readingOf(answer)).curves[0])).toEqual([
+  it.each(['', 'NaN'])('takes them too if it reads "%s", unless the column is named', (cell) => {
+    expect([{}, { y: 'time_s' }].map((given) => read(tableWith(cell), given).curves[0])).toEqual([
       'a: 2,41.2 2,39.6 4,21.7',
       'a: 1,58.3 2,41.2 2,39.6 4,21.7',
+    ]);
+  });
+
+  it('is asked about if empty cells would take half of the table', () => {
+    const text = tableWith('').replace('39.6', '');
+    expect(questionOf(text).answers.map((answer) => read(text, readingOf(answer)).curves[0])).toEqual([
+      'a: 4,21.7',
+      'a: 1,58.3 2,41.2 4,21.7',
     ]);
   });
 });

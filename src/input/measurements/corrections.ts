@@ -12,7 +12,7 @@ import {
   type LostRows,
   MAX_FAILED_SHARE,
 } from './failedRuns.ts';
-import { findFailedShare } from './failedShare.ts';
+import { type FailedShare, findFailedShare } from './failedShare.ts';
 import { isRequestRateName, isSucceededName, kindOf } from './names.ts';
 import { OpenQuestion } from './question.ts';
 import { detailOf, type MeasurementTable, type Reading, valuesOf, withValues } from './table.ts';
@@ -42,14 +42,18 @@ export function findUncorrected({ columns }: MeasurementTable, y = ''): string |
 /** Something that the table shows about some runs. */
 type Suspicion = LostRows & Pick<Correction, 'sign' | 'isSure'>;
 
-/** A run without a value beside repeats that have one may have crashed. Gaps at every point are the table's layout. */
+/**
+ * A run without a value beside repeats that have one may have crashed, so its point goes. Gaps at every point are the
+ * table's layout, and if they would cost half of its rows, only the user can tell.
+ */
 function suspectGaps(table: MeasurementTable, reading: Reading): Suspicion | undefined {
   const { y } = reading;
   const gaps = valuesOf(table, y).flatMap((value, row) => (value === null ? row : []));
   const lost = findLostRows(table, reading, gaps);
   const sign = `Some runs have no ${quote(y)}. If they failed, their repeats are only the lucky ones.`;
-  const isPartial = lost.rows.size > 0 && lost.rows.size + gaps.length < table.rows.length;
-  return isPartial && !detailOf(table, y).role ? { ...lost, sign, isSure: false } : undefined;
+  const kept = table.rows.length - lost.rows.size - gaps.length;
+  if (lost.rows.size === 0 || kept === 0 || detailOf(table, y).role) return undefined;
+  return { ...lost, sign, isSure: 2 * kept > table.rows.length };
 }
 
 function suspectVerdicts(table: MeasurementTable, reading: Reading): Suspicion | undefined {
@@ -61,8 +65,7 @@ function suspectVerdicts(table: MeasurementTable, reading: Reading): Suspicion |
   return lost.rows.size > 0 ? { ...lost, sign, isSure: false } : undefined;
 }
 
-interface Failures {
-  shares: number[];
+interface Failures extends Omit<FailedShare, 'name'> {
   /** The rows in which more than a little failed, or an unknown share. */
   rows: number[];
   sign: string;
@@ -73,14 +76,15 @@ function findFailures(table: MeasurementTable, reading: Reading): Failures | und
   const { x, y } = reading;
   const kind = kindOf(table, y);
   if ((kind !== 'rate' && kind !== 'latency') || isSucceededName(y)) return undefined;
-  const { name = '', shares = [] } = findFailedShare(table, reading) ?? {};
+  const { name = '', shares = [], mayBePercent } = findFailedShare(table, reading) ?? {};
   const [sizes, values] = [valuesOf(table, x), valuesOf(table, y)];
   const rows = [...shares.keys()].filter((row) => values[row] !== null && !(shares[row] <= MAX_FAILED_SHARE));
   const worst = greatest(rows, (row) => shares[row] || 0);
   if (worst === undefined) return undefined;
   const share = Number.isNaN(shares[worst]) ? 'some' : `${Math.round(100 * shares[worst])}%`;
-  const sign = `By ${quote(name)}, ${share} of the work failed at ${x} = ${sizes[worst]}, and ${quote(y)} may count that work.`;
-  return { shares, rows, sign };
+  const source = mayBePercent ? `Unless ${quote(name)} is in percent` : `By ${quote(name)}`;
+  const sign = `${source}, ${share} of the work failed at ${x} = ${sizes[worst]}, and ${quote(y)} may count that work.`;
+  return { shares, mayBePercent, rows, sign };
 }
 
 /** Undefined if nothing suggests that failed work is in the value. */
@@ -106,6 +110,8 @@ export function findCorrection(table: MeasurementTable, reading: Reading): Corre
     netShares && 'count only the work that succeeded',
     rows.size > 0 && (places ? `leave out ${x} = ${places}` : 'leave out those runs'),
   ];
+  // Runs that are too few to cost a point can be left out, whether or not they failed.
+  const areRowsSure = !places || suspicions.every(({ isSure }) => isSure);
   return {
     name,
     table: withValues(table, name, { ...detailOf(table, y), kind }, (row) =>
@@ -113,7 +119,7 @@ export function findCorrection(table: MeasurementTable, reading: Reading): Corre
     ),
     sign: [netShares && failures?.sign, ...suspicions.map(({ sign }) => sign)].filter(Boolean).join(' '),
     remedy: remedies.filter(Boolean).join(', and '),
-    isSure: suspicions.every(({ isSure }) => isSure) && (!netShares || isRequestRateName(y)),
+    isSure: areRowsSure && (!netShares || (isRequestRateName(y) && !failures?.mayBePercent)),
   };
 }
 

@@ -106,7 +106,7 @@ test('a table that can be read in two ways is fitted once the user has chosen', 
   await expect(playground.view).toContainText(/Throughput grows.* from 19\.9 to 159/);
 });
 
-test('failed requests are left out of a dropped load test, and asked about for its latency', async ({
+test('failed requests of a dropped load test are asked about, for its rate and for its latency', async ({
   playground,
   page,
 }) => {
@@ -116,6 +116,7 @@ test('failed requests are left out of a dropped load test, and asked about for i
   });
   await playground.openExample('raft');
   await playground.dropFile('load.csv', ['users,rps,error_rate,latency_ms', ...rows].join('\n'));
+  await page.getByRole('button', { name: 'Yes, count only the work that succeeded' }).click();
   await expect(playground.view).toContainText('Predicted for 640 users: 400 rps');
   await playground.choose('Value', 'latency_ms');
   await page.getByRole('button', { name: 'Yes, leave out users = 80, 160, 320' }).click();

@@ -15,7 +15,13 @@ export const serving: Tool = {
       return null;
     // SGLang adds the several hundred settings of its server.
     const table = tableOfObjects(runs.map((run) => ({ ...run, server_info: undefined })));
-    return { ...table, sizes: SERVING_LOADS, value: { name: 'output_throughput', kind: 'rate' } };
+    return {
+      ...table,
+      // The throughputs and latencies already leave these requests out.
+      roles: new Map([['failed', 'result']]),
+      sizes: SERVING_LOADS,
+      value: { name: 'output_throughput', kind: 'rate' },
+    };
   },
 
   // In llama-batched-bench's table, B is the batch size, and S_TG the speed of text generation in tokens per second.
