@@ -67,11 +67,11 @@ describe('a team that crashes', () => {
       report(
         [
           groupOf('solo', 1, times(10, 5)),
-          groupOf('team', 3, [...times(crashes, 'crash' as const), ...times(10, 2)]),
+          groupOf('team', 3, [...times(crashes, 'crash' as const), ...times(30, 2)]),
         ],
         { scoreDirection: 'lower' },
       ).comparisons[0].verdict;
-    expect([verdictWith(0), verdictWith(10)]).toEqual(['better', 'unclear']);
+    expect([0, 1, 30].map(verdictWith)).toEqual(['better', 'unclear', 'unclear']);
   });
 });
 
