@@ -8,6 +8,8 @@ export interface Capture {
   stage: Stage;
   /** The Playground's simulated time. */
   time?: number;
+  /** The labels of the stage's parameters that hold the user's records. */
+  records?: readonly string[];
 }
 
 export interface CaptureProps {

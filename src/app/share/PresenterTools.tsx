@@ -1,11 +1,15 @@
 import { type LucideIcon, Minimize, QrCode as QrIcon } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
+import { type Capture, captureStore } from '../common/capture.ts';
 import { readKey } from '../common/store/keys.ts';
 import { siteUrl } from '../common/siteUrl.ts';
 import { stopPresenting } from '../common/store/presentation.ts';
 import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';
+import { Checkbox } from './Checkbox.tsx';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
+import { describeData, needsLocalData, stageLink } from './store/links.ts';
+import { useSharedCapture } from './useSharedCapture.ts';
 
 /** Longer links are not worth typing, so they are not shown under the code. */
 const MAX_TYPED_LENGTH = 100;
@@ -31,26 +35,48 @@ function ActionButton({ icon: Icon, label, onClick }: ActionButtonProps): ReactN
   );
 }
 
-const currentPage = (): QrTarget => ({ url: siteUrl() + location.hash });
-
-interface QrDialogProps {
+function TargetCode({
+  target: { url, note },
+  children,
+}: {
   target: QrTarget;
-  children: ReactNode;
-  onClose: () => void;
+  children?: ReactNode;
+}): ReactNode {
+  return (
+    <>
+      <QrCode url={url} />
+      {url.length <= MAX_TYPED_LENGTH && <p className="share-url">{url}</p>}
+      {children}
+      {note && <p className="share-warning">{note}</p>}
+      <LinkWarnings url={url} />
+    </>
+  );
 }
 
-function QrDialog({ target: { url, note }, children, onClose }: QrDialogProps): ReactNode {
+/** The code of the link that Share makes. The room gets the presenter's data only once the presenter has agreed. */
+function CapturedCode({ capture }: { capture: Capture }): ReactNode {
+  const data = describeData(capture);
+  const [isAgreed, setAgreed] = useState(!data);
+  const shared = useSharedCapture(capture);
   return (
-    <Dialog title="Open this on your device" onClose={onClose}>
-      <div className="share-form">
-        <QrCode url={url} />
-        {url.length <= MAX_TYPED_LENGTH && <p className="share-url">{url}</p>}
-        {children}
-        {note && <p className="share-warning">{note}</p>}
-        <LinkWarnings url={url} />
-      </div>
-    </Dialog>
+    <>
+      {data && (
+        <>
+          <p className="share-warning">The code holds {data}.</p>
+          <Checkbox label="Show the code with this data" checked={isAgreed} onChange={setAgreed} />
+        </>
+      )}
+      {shared && isAgreed && <TargetCode target={{ url: `${siteUrl()}#${stageLink(shared.stage)}` }} />}
+    </>
   );
+}
+
+/** The code of the page's address, unless that leaves out the page's data. */
+function PageCode(): ReactNode {
+  const [capture] = useState(() => captureStore.getState().capture?.());
+  const url = siteUrl() + location.hash;
+  if (capture && (describeData(capture) || needsLocalData(url))) return <CapturedCode capture={capture} />;
+  return <TargetCode target={{ url }} />;
 }
 
 interface PresenterToolsProps {
@@ -60,7 +86,7 @@ interface PresenterToolsProps {
 }
 
 /** The buttons and keys of a presentation: Q for the QR code, B to blank the screen, Escape to leave. */
-export function PresenterTools({ qrTarget = currentPage, qrOptions }: PresenterToolsProps): ReactNode {
+export function PresenterTools({ qrTarget, qrOptions }: PresenterToolsProps): ReactNode {
   const [showsQrCode, setShowsQrCode] = useState(false);
   const [isBlank, setBlank] = useState(false);
   const showQrCode = (): void => setShowsQrCode(true);
@@ -85,9 +111,11 @@ export function PresenterTools({ qrTarget = currentPage, qrOptions }: PresenterT
         />
       )}
       {showsQrCode && (
-        <QrDialog target={qrTarget()} onClose={() => setShowsQrCode(false)}>
-          {qrOptions}
-        </QrDialog>
+        <Dialog title="Open this on your device" onClose={() => setShowsQrCode(false)}>
+          <div className="share-form">
+            {qrTarget ? <TargetCode target={qrTarget()}>{qrOptions}</TargetCode> : <PageCode />}
+          </div>
+        </Dialog>
       )}
     </div>
   );

@@ -162,6 +162,47 @@ test('a dropped table stays out of the address, and Share holds only the columns
   await expect(app.button('Remove data')).toHaveCount(0);
 });
 
+test('a dataset stays out of the address, and is shared without unused columns', async ({
+  playground: app,
+  page,
+}) => {
+  const rows = Array.from({ length: 24 }, (_, row) => `u${row}@example.org,${(row * 7) % 11},${row % 2}`);
+  const table = ['email,dose,label', ...rows].join('\n');
+  const environment = { id: 'dataset', source: 'table', table };
+  const stored = /#playground\?stored=\w+$/;
+  await app.open('playground?example=raft');
+  await app.dropFile('trial.csv', table);
+  await expect(page).toHaveURL(stored);
+  // Like a pasted table, one in a saved file has all its columns.
+  const saved = JSON.parse(await app.download('Save'));
+  await app.dropFile(
+    'whole.json',
+    JSON.stringify({ ...saved, scenario: { ...saved.scenario, environment } }),
+  );
+  await expect(app.report).toContainText('Opened whole.json');
+  await page.reload();
+  await app.settle();
+  await expect(page).toHaveURL(stored);
+  await app.button('Share').click();
+  const share = page.getByRole('dialog', { name: 'Share' });
+  await expect(share).toContainText('hold your table under “CSV data”');
+  const shared = await readLink(await share.getByRole('textbox', { name: 'Link' }).inputValue());
+  expect(shared.scenario.environment.table).toMatch(/^dose,label\n0,0\n7,1\n/);
+  expect(JSON.stringify(shared)).not.toContain('example.org');
+  await page.keyboard.press('Escape');
+  expect(await app.download('Save')).toContain('example.org');
+
+  await app.button('Present').click();
+  await app.button('QR code').click();
+  const dialog = page.getByRole('dialog');
+  const code = dialog.getByRole('img', { name: 'QR code' });
+  await expect(dialog).toContainText('The code holds your table');
+  await expect(code).toHaveCount(0);
+  await dialog.getByRole('checkbox', { name: 'Show the code with this data' }).check();
+  await expect(code).toBeVisible();
+  await expect(dialog).not.toContainText('stored');
+});
+
 test('each model of an evaluation is listed', async ({ playground: app, page }) => {
   await app.open('playground?example=raft');
   const attempts = ['small', 'large'].flatMap((model, seed) =>

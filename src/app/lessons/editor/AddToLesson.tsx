@@ -23,6 +23,7 @@ import type { Capture, CaptureProps } from '../../common/capture.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
 import { StageOptions } from '../../share/StageOptions.tsx';
 import { useCatalog } from '../../share/useCatalog.ts';
+import { useSharedCapture } from '../../share/useSharedCapture.ts';
 import { LineField, SelectField, TextField } from './fields.tsx';
 
 /**
@@ -155,5 +156,7 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
 /** The dialog that saves the Playground or question on screen as a step of a draft lesson. */
 export function AddToLesson(props: CaptureProps): ReactNode {
   const catalog = useCatalog();
-  return catalog ? <AddForm {...props} catalog={catalog} /> : <p className="muted">Loading…</p>;
+  const capture = useSharedCapture(props.capture);
+  if (!catalog || !capture) return <p className="muted">Loading…</p>;
+  return <AddForm {...props} capture={capture} catalog={catalog} />;
 }

@@ -6,6 +6,7 @@ import { encodeLink } from '../../../document/links/link.ts';
 import { isTextReference } from '../../../document/links/longTexts.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
+import type { Capture } from '../../common/capture.ts';
 
 /** A QR code holds 2,953 bytes, but beyond this its modules are too small to scan from a projector. */
 export const MAX_QR_LENGTH = 1500;
@@ -21,8 +22,22 @@ export function withHiddenAnswer(document: PlaygroundDocument, isHidden: boolean
   return { ...document, view: { ...document.view, hidesAnswer: isHidden || undefined } };
 }
 
+const listQuoted = (names: readonly string[]): string =>
+  new Intl.ListFormat('en-GB').format(names.map((name) => `“${name}”`));
+
+/** Which of the user's data a capture's link holds, as words that follow "holds". Empty if it holds none. */
+export function describeData({ stage, records = [] }: Capture): string {
+  const measured = stage.playground?.view.measured;
+  return [
+    records.length > 0 && `your table under ${listQuoted(records)}: every row of the columns in use`,
+    measured && `your data from ${measured.name}: the columns ${listQuoted(measured.columns)}, and no others`,
+  ]
+    .filter(Boolean)
+    .join('; and ');
+}
+
 /** True if a link only refers to data that is stored in this browser. */
-function needsLocalData(link: string): boolean {
+export function needsLocalData(link: string): boolean {
   const { query } = splitFragment(link);
   if (query === null) return false;
   // These keys take the place of a whole state that is too long for a link.

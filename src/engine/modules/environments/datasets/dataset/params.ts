@@ -34,6 +34,7 @@ export const params = {
     default: exampleTable,
     maxLength: 24_000_000,
     placeholder: 'length,width,plant',
+    holdsRecords: true,
     check: (csv) => givenTables.check(csv),
     when: { key: 'source', is: ['table'] },
   }),

@@ -135,6 +135,7 @@ export const params = {
     default: '',
     maxLength: 2_000_000,
     placeholder: '4,2,malignant,benign\n1.2,3.4,0\n…',
+    holdsRecords: true,
     check: (csv) => (csv.trim() === '' ? null : givenCases.check(csv)),
   }),
   features: integer({
