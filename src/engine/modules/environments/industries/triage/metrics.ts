@@ -151,7 +151,7 @@ function waitMetric(levelIndex: number): Metric<TriageState, Values> {
     better: 'less',
     leavesOut: {
       metric: `unseen-${levelIndex + 1}`,
-      clause: `of ${name.toLowerCase()} cases go unseen or lack opinions`,
+      clause: `of ${name.toLowerCase()} cases are never seen or lack opinions`,
     },
     count: (...args) => tallyLevel(...args, levelIndex).due,
     read(...args) {
