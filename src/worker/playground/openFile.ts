@@ -8,6 +8,7 @@ import { loadText } from '../../document/links/load.ts';
 import { findOwnFormat } from '../../document/links/ownFormats.ts';
 import { workflowView } from '../../document/links/workflowView.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
+import type { Workflow } from '../../engine/contract/workflow.ts';
 import type { StrongFor } from '../../engine/contract/workflowRates.ts';
 import { scenarioWithData } from '../../input/dataScenario.ts';
 import { normalizeText, readFileText } from '../../input/decode.ts';
@@ -21,6 +22,7 @@ import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
 import { keepValues } from '../../input/workflow/keptValues.ts';
 import { withModelsOf } from '../../input/workflow/nodeKinds.ts';
 import { CHART_FORMAT } from '../../input/workflow/normalize.ts';
+import { withOwnValuesOnly } from '../../input/workflow/ownValues.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { spreadsUpdates } from './compatibility.ts';
 
@@ -37,25 +39,48 @@ function isExampleWorkflow(scenario: Scenario): boolean {
   return graph !== '' && examples.some(({ document }) => customWorkflowOf(document.scenario) === graph);
 }
 
+/** Each node has the model that it runs with. */
+const readWorkflow = (scenario: Scenario): Workflow =>
+  withModelsOf(
+    JSON.parse(customWorkflowOf(scenario)),
+    scenario.environment.strongFor as StrongFor | undefined,
+  );
+
+/** Of an example's edited workflow and its settings, only what the user has changed may pass to a new one. */
+function withoutExampleValues(current: Scenario, exampleId?: string): Scenario {
+  const original = examples.find(({ id }) => id === exampleId)?.document.scenario;
+  if (!original || ![original, current].every(customWorkflowOf)) return current;
+  const changed = Object.entries(current.environment).filter(
+    ([key, value]) => key !== 'strongFor' && value !== original.environment[key],
+  );
+  const graph = JSON.stringify(withOwnValuesOnly(readWorkflow(current), readWorkflow(original)));
+  return {
+    ...current,
+    environment: { ...Object.fromEntries(changed), id: 'workflow', pattern: 'custom', graph },
+  };
+}
+
 /** A chart holds no numbers, so its nodes keep those that the user has entered under the same names. */
 function withKeptValues(imported: ImportedData, current: Scenario): ImportedData {
   const { kind, text, report } = imported;
-  const graph = customWorkflowOf(current);
-  if (kind !== 'workflow' || report.format !== CHART_FORMAT || !graph) return imported;
-  const before = withModelsOf(JSON.parse(graph), current.environment.strongFor as StrongFor | undefined);
-  const { workflow, kept } = keepValues(JSON.parse(text), before);
+  if (kind !== 'workflow' || report.format !== CHART_FORMAT || !customWorkflowOf(current)) return imported;
+  const { workflow, kept } = keepValues(JSON.parse(text), readWorkflow(current));
   if (kept.length === 0) return imported;
   report.warnings.unshift(`Kept your values for: ${kept.join(', ')}.`);
   const merged = JSON.stringify(workflow);
   return { ...imported, text: merged, values: { ...imported.values, [pathOfKind(kind)]: merged } };
 }
 
-/** Reads a saved file or a data file. `path` names the parameter for which the user chose it, if any. */
+/**
+ * Reads a saved file or a data file. `path` names the parameter for which the user chose it, and `exampleId` the
+ * example that `current` started from, if any.
+ */
 export async function openFile(
   file: File,
   current: Scenario,
   path = '',
   options: ImportOptions = {},
+  exampleId?: string,
 ): Promise<LoadedDocument | ImportedScenario> {
   const text = await readFileText(file, MAX_FILE_BYTES);
   const requestedKind = options.kind ?? kindOfPath(path) ?? undefined;
@@ -73,9 +98,10 @@ export async function openFile(
   const isDroppedGraph = imported.kind === 'graph' && kindOfPath(path) !== 'graph';
   const startsAfresh =
     (isDroppedGraph && !isGossip) || (imported.kind === 'workflow' && isExampleWorkflow(current));
+  const own = imported.kind === 'workflow' ? withoutExampleValues(current, exampleId) : current;
   const scenario = startsAfresh
     ? scenarioWithData(imported)
-    : scenarioWithData(withKeptValues(imported, current), current);
+    : scenarioWithData(withKeptValues(imported, own), own);
   return {
     scenario,
     report: imported.report,

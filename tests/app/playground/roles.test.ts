@@ -11,11 +11,15 @@ import {
   withCheckRates,
   withTypedRate,
 } from '../../../src/app/playground/editors/roles/store/rates.ts';
+import { strongModelExamples } from '../../../src/content/examples/strongModel.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
 import { rateOf } from '../../../src/engine/contract/workflowRates.ts';
 import { planWorkflow } from '../../../src/engine/modules/environments/workloads/workflow/plan.ts';
 import { keepValues } from '../../../src/input/workflow/keptValues.ts';
+import { withModelsOf } from '../../../src/input/workflow/nodeKinds.ts';
 import { looksLikeCheck } from '../../../src/input/workflow/rejections.ts';
+import { openFile } from '../../../src/worker/playground/openFile.ts';
+import { simulate } from '../../engine/modules/environments/workloads/workflow/helpers.ts';
 import { importWorkflow, listPaths, warningsOf } from '../../input/flowchartHelpers.ts';
 import { choiceOf, choose, fieldOf } from './roleHelpers.ts';
 
@@ -171,4 +175,70 @@ describe('a second paste of the same chart', () => {
     expect(chanceIn(LOOPED)).toBe('10');
     expect(chanceIn(LOOPED.replace('|no|', '|30%|').replace('|yes|', '|70%|'))).toBe('30');
   });
+});
+
+describe('a chart that is pasted over the open workflow', () => {
+  const CHART =
+    'flowchart LR\nPlanner --> Worker --> Reviewer\nReviewer -->|no| Worker\nReviewer -->|yes| Done([Done])';
+  const { scenario } = strongModelExamples[0].document;
+  const example = withModelsOf(JSON.parse(String(scenario.environment.graph)), 'workers');
+  async function paste(chart: string, before: Workflow, settings = {}, exampleId?: string) {
+    const environment = { ...scenario.environment, graph: JSON.stringify(before), ...settings };
+    const opened = await openFile(
+      new File([chart], 'chart'),
+      { ...scenario, environment },
+      '',
+      {},
+      exampleId,
+    );
+    if ('document' in opened) throw new Error('The chart was read as a saved document');
+    const { graph, ...others } = opened.scenario.environment;
+    return {
+      nodes: stored(JSON.parse(String(graph))).nodes,
+      settings: others,
+      report: opened.report.warnings[0],
+    };
+  }
+
+  it('keeps only what the user has changed in an example', async () => {
+    let edited = withAccuracy(example, 'Worker', { cheap: 0.4, strong: 0.8 });
+    edited = withCheckRates(edited, 'Reviewer', {
+      ...example.nodes.Reviewer.check,
+      catches: { cheap: 0.5, strong: 0.95 },
+    });
+    const { nodes, settings, report } = await paste(CHART, edited, { strongPrice: 10 }, 'strong-model');
+    expect(nodes.Planner).toEqual(importWorkflow(CHART).nodes.Planner);
+    expect(nodes.Worker).toMatchObject({ work: 'total', copies: 'width', model: 'strong' });
+    expect(nodes.Worker.accuracy).toEqual({ strong: 0.8 });
+    expect(nodes.Worker.assumed).toContain('seconds');
+    expect(nodes.Reviewer.check).toBeUndefined();
+    expect(nodes.Reviewer.draftCheck).toEqual({ catches: { cheap: 0.5 } });
+    expect(settings).toEqual({ id: 'workflow', pattern: 'custom', strongPrice: 10 });
+    expect(report).toBe('Kept your values for: Worker, Reviewer.');
+  });
+
+  it('does not take the rates of an example’s renamed node for the user’s', async () => {
+    const chart = CHART.replaceAll('Worker', 'Coder');
+    const { nodes } = await paste(chart, withName(example, 'Worker', 'Coder'), {}, 'strong-model');
+    expect(nodes.Coder.accuracy).toBeUndefined();
+  });
+
+  it('keeps the user’s own rates where they equal an example’s, and the models of "strongFor"', async () => {
+    const { nodes, settings } = await paste(CHART, example, { strongFor: 'both' });
+    expect(nodes.Planner.accuracy).toEqual(example.nodes.Planner.accuracy);
+    expect(Object.keys(nodes).filter((name) => nodes[name].model === 'strong')).toEqual([
+      'Planner',
+      'Reviewer',
+    ]);
+    expect(settings.strongFor).toBeUndefined();
+  });
+});
+
+it('gives a review loop with one rate the runs of a loop without any', () => {
+  const rated = withAccuracy(looped, WORKER, 0.6);
+  const runsOf = (workflow: Workflow) => simulate(stored(workflow), {}, 50);
+  const half = withCheckRates(rated, 'Reviewer', { catches: 0.8 });
+  const cleared = withCheckRates(withCheckRates(rated, 'Reviewer', check), 'Reviewer', { catches: 0.8 });
+  expect(runsOf(half)).toEqual(runsOf(rated));
+  expect(runsOf(cleared)).toEqual(runsOf(rated));
 });

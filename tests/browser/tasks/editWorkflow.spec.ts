@@ -86,3 +86,21 @@ test('a pasted team gets its success from the table of roles', async ({ playgrou
   await page.reload();
   await expect(page.getByRole('textbox', { name: 'Reviewer: Catches, cheap' })).toHaveValue('80%');
 });
+
+test('a chart takes only the user’s rates from an edited example', async ({ playground, page }) => {
+  const field = (name: string) => page.getByRole('textbox', { name, exact: true });
+  await playground.openExample('strong-model');
+  await page
+    .locator('summary')
+    .filter({ hasText: /^Roles/ })
+    .click();
+  await field('Planner: Accuracy, cheap').fill('80');
+  await page.keyboard.press('Enter');
+  await expect(page.getByText(/Unchanged rates are assumed/).first()).toBeVisible();
+
+  await dropFile(page, 'team.mmd', 'flowchart LR\nPlanner --> Worker --> Reviewer');
+  await expect(playground.report).toContainText('Kept your values for: Planner.');
+  await expect(field('Planner: Accuracy, cheap')).toHaveValue('80%');
+  await expect(field('Planner: Accuracy, strong')).toHaveValue('');
+  await expect(field('Worker: Accuracy, cheap')).toHaveValue('');
+});
