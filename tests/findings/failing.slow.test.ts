@@ -2,6 +2,9 @@
 import { describe, expect, it } from 'vitest';
 import { meanOf } from '../../src/analysis/statistics/interval.ts';
 import { betterOf, comparedIn } from '../../src/analysis/studies/scaling/experiment.ts';
+import { samplesOfQuantity } from '../../src/analysis/studies/scaling/quantity.ts';
+import { failingSamples } from '../../src/analysis/studies/scaling/shortfalls.ts';
+import { scenarioCurves } from '../../src/app/playground/scaling/draw/scenarioCurves.ts';
 import { plainText } from '../../src/content/examples/finding.ts';
 import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument, ScalingSettings } from '../../src/content/schema/document.ts';
@@ -184,6 +187,35 @@ describe('too few machines for a busy service', () => {
     const offered = (await findRemedies(runner, { ...setup, run }))?.offered;
     expect(offered).toHaveLength(count);
   });
+});
+
+it('traffic beside a curve of coverage is grey where few agents are reached', async () => {
+  const scaling = {
+    measure: 'coverage',
+    cost: 'world.sent',
+    against: 'network.loss',
+    from: 0,
+    to: 0.6,
+    seeds: 3,
+  };
+  const { setup, curves } = await readCurves(plotting(spreading(ring), scaling));
+  const [{ samples, variant }] = curves;
+  const greyOf = (metric: string) =>
+    failingSamples(samplesOfQuantity({ metric }, variant.measure, samples)).map(({ at }) => at);
+  expect(greyOf('world.sent')).toEqual(setup.axis.values.slice(1));
+  expect(greyOf('environment.informed')).toEqual([]);
+
+  const plottedCost = variant.plan.metrics.find(({ id }) => id === 'world.sent');
+  const [first, second] = scenarioCurves({
+    ...setup,
+    setup: { ...setup, chart: { ...setup.chart, plottedCost } },
+    curves: [{ ...curves[0], isWhole: true }],
+    hasStage: false,
+    snapshot: undefined,
+  });
+  expect(first.lines[0].y.every(Number.isFinite)).toBe(true);
+  expect(second.lines[0].y.map(Number.isFinite)).toEqual(setup.axis.values.map((loss) => loss === 0));
+  expect(second.layers).toMatchObject([{ y: samples.map(({ means }) => means['world.sent']) }]);
 });
 
 it('packet loss does not shorten the delivery on a ring', async () => {

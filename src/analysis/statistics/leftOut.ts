@@ -27,6 +27,14 @@ const UNSERVED_WORK: LeftOut = { metric: 'environment.unserved', clause: 'of the
 export const leftOutOfTraffic = (id: string): LeftOut | undefined =>
   TRAFFIC.includes(id) ? UNSERVED_WORK : undefined;
 
+/** Results that are themselves a share of the work, which a time or a cost of the same runs leaves out. */
+export const SHARES_OF_WORK: readonly LeftOut[] = [
+  UNSERVED_WORK,
+  { ...UNSERVED_WORK, metric: 'environment.missed' },
+  { ...UNSERVED_WORK, metric: 'environment.availability', isServed: true },
+  { ...UNSERVED_WORK, metric: 'environment.spread', isServed: true },
+];
+
 /** `read` gives the mean of a metric by its full id. */
 export function readLeftOut(
   declared: LeftOut | undefined,

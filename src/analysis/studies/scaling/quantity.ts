@@ -5,7 +5,7 @@
 import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import { meanOf } from '../../statistics/interval.ts';
 import type { Sample } from '../sweep/sweep.ts';
-import { readLeftOut, type Served } from '../../statistics/leftOut.ts';
+import { leftOutOfTraffic, readLeftOut, type Served, SHARES_OF_WORK } from '../../statistics/leftOut.ts';
 
 type Derivation = Omit<Quantity, 'label' | 'unit'>;
 
@@ -27,10 +27,27 @@ export interface MeasuredSample extends Sample, Served {
 }
 
 /** What a measure or a metric leaves out in these runs. */
-export const leftOutOf = (
+const leftOutOf = (
   { leavesOut }: Pick<ScalingMeasure, 'leavesOut'>,
   { means }: Pick<Sample, 'means'>,
 ): Served['leftOut'] => readLeftOut(leavesOut, (id) => means[id] ?? Number.NaN);
+
+/**
+ * A curve's samples with what another quantity of them leaves out. Where the runs did not record its own share, the
+ * curve's `measure` gives one if it has a share, or if it is one and the quantity falls when work fails.
+ */
+export function samplesOfQuantity(
+  quantity: { metric: string } & Pick<ScalingMeasure, 'leavesOut'>,
+  measure: Pick<ScalingMeasure, 'metric'>,
+  samples: readonly MeasuredSample[],
+): MeasuredSample[] {
+  const own = quantity.leavesOut ?? leftOutOfTraffic(quantity.metric);
+  const shares = own ? [own, SHARES_OF_WORK.find(({ metric }) => metric === measure.metric)] : [];
+  return samples.map((sample) => {
+    const leavesOut = shares.find((share) => share && share.metric in sample.means);
+    return leavesOut ? { ...sample, leftOut: leftOutOf({ leavesOut }, sample) } : sample;
+  });
+}
 
 export const deriveSample = (
   measure: Derivation & Pick<ScalingMeasure, 'leavesOut'>,

@@ -1,20 +1,20 @@
 import type { ReactNode } from 'react';
 import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import {
-  leftOutOf,
   type MeasuredSample,
   meanOfQuantity,
+  samplesOfQuantity,
 } from '../../../analysis/studies/scaling/quantity.ts';
 import { failingSamples, soundSamples } from '../../../analysis/studies/scaling/shortfalls.ts';
+import type { SimulatedCurve } from '../../../findings/curves/reading.ts';
 import type { ChartAxis, ChartSeries } from '../../views/charts/draw/types.ts';
-import type { Colour } from '../../views/drawing/draw/palette.ts';
 import { Chart } from '../../views/charts/Chart.tsx';
 import { growsLinearly } from './draw/axisShape.ts';
 import type { Stack } from './LawChart.tsx';
 
 interface QuantityChartProps {
   quantity: Quantity & Pick<ScalingMeasure, 'leavesOut'>;
-  designs: readonly { label: string; colour: Colour; samples: readonly MeasuredSample[] }[];
+  designs: readonly SimulatedCurve[];
   x: ChartAxis;
   stack: Stack;
   caption: string;
@@ -23,8 +23,8 @@ interface QuantityChartProps {
 /** A second quantity of the runs behind the curves: what shows their cause, or what the added agents cost. */
 export function QuantityChart({ quantity, designs, x, stack, caption }: QuantityChartProps): ReactNode {
   const series = designs
-    .flatMap(({ label, colour, samples }) => {
-      const read = samples.map((sample) => ({ ...sample, leftOut: leftOutOf(quantity, sample) }));
+    .flatMap(({ label, colour, samples, variant }) => {
+      const read = samplesOfQuantity(quantity, variant.measure, samples);
       const lineOf = (some: readonly MeasuredSample[]) =>
         ({
           mark: 'line+points',
