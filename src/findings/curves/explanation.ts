@@ -52,7 +52,7 @@ export function shapeToExplain({ shape }: Pick<ScalingCurve, 'shape'>, stated: S
  * Finds the cause of a curve's shape: a declared mechanism that the runs support, or else the leading part of a
  * breakdown. If the user has chosen the breakdown `wanted` and its parts add up, only that is used.
  */
-export function explain(runs: ExplainedRuns, { format, better }: Subject, wanted?: string): Explanation {
+export function explain(runs: ExplainedRuns, subject: Subject, wanted?: string): Explanation {
   const { measure, declared, path, shape, samples, alike } = runs;
   const breakdowns = countBreakdowns(declared, measure, samples);
   const chosen = breakdowns.find(({ id }) => id === wanted);
@@ -65,10 +65,10 @@ export function explain(runs: ExplainedRuns, { format, better }: Subject, wanted
     return { found, cause, breakdowns, ...(breakdown ? { breakdown } : { quantity: mechanism }) };
   }
   const offered = chosen ? [chosen] : breakdowns;
-  const part = offered.flatMap((one) => findLeadingPart(one, shape, better) ?? []).at(0);
+  const part = offered.flatMap((one) => findLeadingPart(one, shape, subject.better) ?? []).at(0);
   return {
     found: part,
-    cause: part ? describePart(part, format) : '',
+    cause: part ? describePart(part, subject) : '',
     breakdown: part?.breakdown ?? offered.at(0),
     breakdowns,
   };

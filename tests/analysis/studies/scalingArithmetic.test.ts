@@ -52,7 +52,13 @@ it.each<[Parts['sum'], ScalingCurve['shape'], number[], number[], string]>([
   ],
   ['complement', { trend: 'falls' }, [2, 4, 7], [9, 9, 9], 'The loss to “A” grows from 2% to 7%.'],
   ['complement', { trend: 'falls' }, [2, 4, 6], [9, 9, 9], ''],
-  ['capacity', { trend: 'flat' }, [90, 70, 60], [10, 30, 40], '“B” grows from 10% to 40% of the time.'],
+  [
+    'capacity',
+    { trend: 'flat' },
+    [90, 70, 60],
+    [10, 30, 40],
+    '“B” grows from 10% of the time at 1 agents to 40% at 3 agents.',
+  ],
   ['capacity', { trend: 'flat' }, [90, 45, 60], [10, 55, 40], ''],
   ['capacity', { trend: 'falls' }, [60, 70, 90], [40, 30, 10], ''],
 ])('names the leading part of a %s: %j, %j, %j', (sum, shape, a, b, text) => {

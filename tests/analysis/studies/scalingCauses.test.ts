@@ -21,7 +21,7 @@ describe('the leading part', () => {
     const parts = amounts.map((own, index) => ({ label: 'ABC'[index], index, amounts: own }));
     const sizes = amounts[0].map((_, i) => i + 1);
     const cause = findLeadingPart({ id, label: '', total: 'team time', sum, sizes, parts }, shape, 'more');
-    return cause ? describePart(cause, String) : '';
+    return cause ? describePart(cause, { format: String, formatSize: (n) => `size ${n}` }) : '';
   }
   const dips: CurveShape = { trend: 'dips', turn: { n: 2, value: 0 } };
 
@@ -105,7 +105,7 @@ describe('the leading part', () => {
         [90, 50],
         [10, 50],
       ],
-      '“B” grows from 10% to 50% of team time.',
+      '“B” grows from 10% of team time at size 1 to 50% at size 2.',
     ],
     [
       'capacity',
@@ -114,7 +114,7 @@ describe('the leading part', () => {
         [50, 90],
         [50, 10],
       ],
-      '“B” falls from 50% to 10% of team time.',
+      '“B” falls from 50% of team time at size 1 to 10% at size 2.',
     ],
     [
       'capacity',
@@ -123,7 +123,7 @@ describe('the leading part', () => {
         [90, 70, 50],
         [10, 30, 50],
       ],
-      '“B” grows from 10% to 50% of team time.',
+      '“B” grows from 10% of team time at size 1 to 50% at size 3.',
     ],
   ])('of a %s that does %j with %j is named', (sum, shape, amounts, sentence) => {
     expect(explain(sum, shape, amounts)).toBe(sentence);
