@@ -26,9 +26,12 @@ export function CaveatOnce({ page, children }: { page: number; children: ReactNo
 /** One line on how far the team model can be trusted, with a link to the details. */
 export function Caveat({
   text = LATER_BENCHMARKS_MISS,
+  remark,
   anchor = 'where-it-fails',
 }: {
   text?: string;
+  /** A further sentence, which a phone shows only with More. */
+  remark?: string;
   anchor?: string;
 }): ReactNode {
   const { isVisible, markShown } = use(CaveatContext);
@@ -36,7 +39,7 @@ export function Caveat({
   if (!isVisible) return null;
   return (
     <span>
-      {text}{' '}
+      {text} {remark && <span className="caveat-remark">{remark} </span>}
       <button
         type="button"
         className="link"

@@ -116,7 +116,8 @@ export const designATeamExamples = defineExamples([
     suggestion: 'switch on Crashes.',
     action: { set: { [CRASHES]: true } },
     caveat: {
-      text: 'Costs and success rates are assumed. A bundle of reports costs one reading.',
+      text: 'Costs and success rates are assumed.',
+      remark: 'A bundle of reports costs one reading.',
       anchor: 'the-learning-team',
     },
     keywords:

@@ -92,8 +92,11 @@ export interface Example {
    * a flat line, which has no run on screen and no part in the verdict.
    */
   yardstick?: Preset;
-  /** What its results assume, in place of its modules' caveats. `anchor` is the section of the team model's page with the details. */
-  caveat?: { text: string; anchor: string };
+  /**
+   * What its results assume, in place of its modules' caveats. A phone shows the `remark` only with More. `anchor` is
+   * the section of the team model's page with the details.
+   */
+  caveat?: { text: string; remark?: string; anchor: string };
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

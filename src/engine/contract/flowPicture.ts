@@ -145,6 +145,8 @@ export interface NotebooksFlow {
 /** One use of a team's time, with its share of all agents' time since the start, from 0 to 1. */
 export interface TimeUse {
   label: string;
+  /** Completes "40% of the team's time so far was". */
+  meaning: string;
   colour: Hue;
   share: number;
 }

@@ -23,12 +23,12 @@ function look(design: Design, size = PHONE) {
     scene,
   );
   const texts: string[] = [];
-  panel.draw(guardLabels({ ...blankSurface, text: (text) => texts.push(text) }, size), {
+  const { areas } = panel.draw(guardLabels({ ...blankSurface, text: (text) => texts.push(text) }, size), {
     x: 0,
     y: 0,
     ...size,
   });
-  return { data, scene, texts };
+  return { data, scene, texts, areas };
 }
 
 describe('on a phone', () => {
@@ -43,7 +43,7 @@ describe('on a phone', () => {
     const { scene, texts } = look(design);
     expect(texts.filter((text) => /^(Queue|Hub|Lead( and hub)?)$/.test(text))).toEqual(names);
     expect(texts).toContain(scene.note.text);
-    expect(texts).toContain(describeUse(findLargestLoss(scene.uses)!));
+    expect(texts).toContain(`Most time lost: ${describeUse(findLargestLoss(scene.uses)!)}`);
     expect(sum(scene.uses, ({ share }) => share)).toBeCloseTo(1, 9);
   });
 });
@@ -57,8 +57,19 @@ it.each([
   expect(look({ agents: 4, roles: 'specialists', talk }, { width: 630, height: 440 }).texts).toContain(words);
 });
 
+it('explains a use of time on its part of the bar and on its label', () => {
+  const { areas, texts } = look({ agents: 32, talk: 'Everyone' }, { width: 630, height: 440 });
+  const tooltips = areas!.map((area) => area.describe()).filter(([heading]) => heading === 'Context');
+  const tooltip = [
+    'Context',
+    expect.stringMatching(/^\d+% of the team’s time so far was spent .* keeps in mind\.$/),
+  ];
+  expect(tooltips).toEqual([tooltip, tooltip]);
+  expect(texts).toContain('Where the team’s time goes');
+});
+
 it('never calls the useful work a loss', () => {
-  const uses = [0.7, 0.1, 0.2].map((share) => ({ label: '', colour: 'blue' as const, share }));
+  const uses = [0.7, 0.1, 0.2].map((share) => ({ label: '', meaning: '', colour: 'blue' as const, share }));
   expect(findLargestLoss(uses)).toBe(uses[2]);
   expect(findLargestLoss([uses[0], { ...uses[1], share: 0 }])).toBeUndefined();
 });

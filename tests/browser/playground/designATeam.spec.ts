@@ -44,6 +44,8 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
 test('a phone shows one row at a time', { tag: '@all' }, async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await playground.open(ADDRESS);
+  await expect(page.getByText('Costs and success rates are assumed.')).toBeVisible();
+  await expect(page.getByText('A bundle of reports costs one reading.')).toBeHidden();
   await playground.button('Communication').click();
   await playground.button('Hub').click();
   await expect(pressedIn(page)).toHaveText(['Hub']);

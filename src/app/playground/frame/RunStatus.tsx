@@ -81,9 +81,9 @@ export function EditReport(): ReactNode {
 function Caveats(): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const anchor = exampleOf(document)?.caveat?.anchor;
+  const { remark, anchor } = exampleOf(document)?.caveat ?? {};
   return [
-    ...listCaveats(catalog, document).map((text) => <Caveat key={text} text={text} anchor={anchor} />),
+    ...listCaveats(catalog, document).map((text) => <Caveat key={text} {...{ text, remark, anchor }} />),
     ...listAssumptions(catalog, document).map((text) => <span key={text}>{text}</span>),
   ];
 }

@@ -25,7 +25,7 @@ import {
 } from './desks.ts';
 import type { FlowLayout, FlowOf } from './shared.ts';
 import { drawHandovers, drawRivers, drawTrays, planRouting } from './teamQueues.ts';
-import { describeUse, drawTimeBar, findLargestLoss, LINE_HEIGHT, lookOfUse } from './timeBar.ts';
+import { describeUse, drawTimeBar, findLargestLoss, lookOfUse } from './timeBar.ts';
 
 type Team = FlowOf<'team'>;
 
@@ -130,17 +130,12 @@ export const teamLayout: FlowLayout<Team> = {
     const { surface, palette } = marks;
     const { members, lead, uses } = team;
     const noteRoom = 1.55 * marks.noteSize;
-    const barRoom = 2 * LINE_HEIGHT + clamp(0.06 * room.height, 12, 24);
-    const height = Math.max(1, room.height - noteRoom - barRoom - BAR_GAP);
+    const bar = drawTimeBar(marks, room, uses);
+    const height = Math.max(1, bar.top - BAR_GAP - room.y - noteRoom);
     const office = planOffice(team, { ...room, y: room.y + noteRoom, height });
     const { desks, page, lane, laneY, radius } = office;
     const routing = planRouting(team, desks, lane);
 
-    const barAreas = drawTimeBar(
-      marks,
-      { ...room, y: room.y + room.height - barRoom, height: barRoom },
-      uses,
-    );
     drawCaption(marks, team, wordTalk(context), room);
     drawRivers(marks, team, routing, clamp(0.6 * radius, 1.5, 6));
     drawLinks(marks, context, desks, laneY);
@@ -172,7 +167,7 @@ export const teamLayout: FlowLayout<Team> = {
       colour: palette.ink,
     };
     return {
-      areas: [...barAreas, ...trayAreas, ...agentAreas],
+      areas: [...bar.areas, ...trayAreas, ...agentAreas],
       legend: [
         ...listNoteLegend(marks),
         ...(members.some(({ isStrong }) => isStrong) ? [strong] : []),

@@ -5,13 +5,15 @@ import { formatShare } from '../../../../../engine/contract/format.ts';
 import type { Marks } from '../../../drawing/draw/marks.ts';
 import { agentLook, hueColours, resolveColour } from '../../../drawing/draw/palette.ts';
 import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
-import { FONT_SIZE, type PathStyle, type Rect } from '../../../drawing/draw/surface.ts';
+import { clamp, FONT_SIZE, type PathStyle, type Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
 import type { HitArea } from '../panel.ts';
 
 const TITLE = 'Where the team’s time goes';
 /** The height of the title's line, and of the labels'. */
-export const LINE_HEIGHT = 20;
+const LINE_HEIGHT = 20;
+/** A lower picture gives the title's line to the team. */
+const MIN_TITLED_HEIGHT = 220;
 const PART_GAP = 2;
 const [DOT_RADIUS, DOT_ROOM, LABEL_GAP] = [4.5, 13, 10];
 /** Smaller parts have only a tooltip. */
@@ -43,23 +45,36 @@ function chooseLabelled(parts: readonly Part[], widthOf: (part: Part) => number,
   return parts.filter((part) => fitting.includes(part));
 }
 
+const areaOf = ({ label, meaning, share }: TimeUse, rect: Rect): HitArea => ({
+  rect,
+  describe: () => [label, `${formatShare(share)} of the team’s time so far was ${meaning}.`],
+});
+
 /** Each label starts under its part, unless its neighbours or the edge push it aside. */
-function drawLabels(marks: Marks, parts: readonly Part[], { x, y, width }: Rect): void {
+function drawLabels(
+  marks: Marks,
+  parts: readonly Part[],
+  { x, y, width }: Rect,
+  hasTitle: boolean,
+): HitArea[] {
   const { surface, palette } = marks;
   const loss = findLargestLoss(parts);
+  const textOf = (part: Part): string =>
+    part === loss && !hasTitle ? `Most time lost: ${describeUse(part)}` : describeUse(part);
   const widthOf = (part: Part): number =>
-    DOT_ROOM + textWidth(describeUse(part), { bold: part === loss }) + LABEL_GAP;
+    DOT_ROOM + textWidth(textOf(part), { bold: part === loss }) + LABEL_GAP;
   const labelled = chooseLabelled(parts, widthOf, width + LABEL_GAP);
   const widthsToEnd = cumsum(labelled.toReversed(), widthOf).toReversed();
   const middle = y + LINE_HEIGHT / 2 + 2;
   let free = x;
-  for (const [i, part] of labelled.entries()) {
+  return labelled.map((part, i) => {
     const left = Math.max(free, Math.min(part.box.x, x + width + LABEL_GAP - widthsToEnd[i]));
     surface.path(lookOfUse(marks, part), (path) => circle(path, left + DOT_RADIUS + 0.5, middle, DOT_RADIUS));
     const style = part === loss ? { fill: palette.ink, bold: true } : { fill: palette.soft };
-    surface.text(describeUse(part), left + DOT_ROOM, middle, style);
+    surface.text(textOf(part), left + DOT_ROOM, middle, style);
     free = left + widthOf(part);
-  }
+    return areaOf(part, { x: left, y, width: widthOf(part) - LABEL_GAP, height: LINE_HEIGHT });
+  });
 }
 
 function drawTitle({ surface, palette }: Marks, loss: TimeUse | undefined, { x, y, width }: Rect): void {
@@ -71,10 +86,17 @@ function drawTitle({ surface, palette }: Marks, loss: TimeUse | undefined, { x, 
     surface.text(remark, x + width, middle, { fill: palette.soft, anchor: 'end' });
 }
 
-/** Fills `rect` with a line for the title, the bar, and a line of labels. */
-export function drawTimeBar(marks: Marks, rect: Rect, uses: readonly TimeUse[]): HitArea[] {
+/** Draws the title, the bar and a line of labels at the bottom of `room`, from `top` down. */
+export function drawTimeBar(
+  marks: Marks,
+  room: Rect,
+  uses: readonly TimeUse[],
+): { top: number; areas: HitArea[] } {
   const { surface, palette } = marks;
-  const bar = { ...rect, y: rect.y + LINE_HEIGHT, height: rect.height - 2 * LINE_HEIGHT };
+  const hasTitle = room.height >= MIN_TITLED_HEIGHT;
+  const height = clamp(0.06 * room.height, 12, 24);
+  const bar = { ...room, y: room.y + room.height - LINE_HEIGHT - height, height };
+  const top = hasTitle ? bar.y - LINE_HEIGHT : bar.y;
   const ends = cumsum(uses, ({ share }) => share);
   const parts = uses.map((use, i) => ({
     ...use,
@@ -86,10 +108,7 @@ export function drawTimeBar(marks: Marks, rect: Rect, uses: readonly TimeUse[]):
     const box = { ...part.box, width: part.box.width - PART_GAP };
     surface.path(lookOfUse(marks, part), (path) => roundedRect(path, box, 3));
   }
-  drawLabels(marks, parts, { ...rect, y: bar.y + bar.height });
-  drawTitle(marks, findLargestLoss(uses), rect);
-  return shown.map(({ box, label, share }) => ({
-    rect: box,
-    describe: () => [label, `${formatShare(share)} of the team’s time so far`],
-  }));
+  const labelAreas = drawLabels(marks, parts, { ...room, y: bar.y + height }, hasTitle);
+  if (hasTitle) drawTitle(marks, findLargestLoss(uses), { ...room, y: top });
+  return { top, areas: [...shown.map((part) => areaOf(part, part.box)), ...labelAreas] };
 }

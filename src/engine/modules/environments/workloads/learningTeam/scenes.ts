@@ -35,6 +35,7 @@ export function teamScene(state: TeamState, host: Host, values: Values): FlowSce
     })),
     uses: USE_IDS.map((use) => ({
       label: USES[use].label,
+      meaning: USES[use].meaning,
       colour: USES[use].colour,
       share: teamSeconds > 0 ? secondsOn(time, host, use) / teamSeconds : 0,
     })),

@@ -40,7 +40,7 @@ export const USES = {
   context: {
     label: 'Context',
     colour: 'ochre',
-    meaning: 'spent going through their context before a task',
+    meaning: 'spent before each task on going through all the kinds of task that an agent keeps in mind',
     phrase: 'going through their context',
   },
   reading: {
