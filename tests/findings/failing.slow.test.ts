@@ -125,6 +125,19 @@ it.each([
   expect(markOf(results)).toBeUndefined();
 });
 
+it('an update that reaches nobody does not lead on messages', async () => {
+  const scenario = completeScenario({ ...ring, environment: { id: 'facts', limit: 1 } });
+  const runner = runnerFor(spreading(scenario));
+  const setup = withSeeds(
+    await runner.setUp(plotting(spreading(scenario), { measure: 'world.sent' })),
+    SEEDS,
+  );
+  const cut = { ...scenario, network: { ...scenario.network, loss: 0.95 } };
+  const results = [(await measure(runner, setup, cut))!, (await measure(runner, setup, scenario))!];
+  expect(results[0]).toMatchObject({ outcomes: [2, 2], leftOut: { percent: 100 } });
+  expect(markWinner(results, rulesOf(setup), 'cost')).toEqual([undefined, undefined]);
+});
+
 async function readCurves(document: PlaygroundDocument) {
   const runner = runnerFor(document);
   const setup = await runner.setUp(document);

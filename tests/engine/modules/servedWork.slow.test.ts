@@ -139,6 +139,15 @@ describe('a team', () => {
     expectNear(values['environment.allRight'], 10, 1.5);
   });
 
+  it.each(['one', 'poisson'])(
+    'has no success rate and no time if it hangs at once, with %s arrivals',
+    (arrivals) => {
+      const values = measure({ ...team({ arrivals }), faults: forGood('hang', 0, { many: 4 }) }, 1000);
+      for (const id of ['allRight', 'stepsRight', 'value-share', 'seconds', 'tokens'])
+        expect(values[`environment.${id}`], id).toBeNaN();
+    },
+  );
+
   it('takes no less time for the tasks that it gives up', () => {
     const values = measure({ ...team({ deadlineSeconds: 60 }), faults: hungLead }, 1000);
     const before = measure(team({ deadlineSeconds: 60 }), 100);
@@ -167,6 +176,18 @@ describe('a team', () => {
 it('most agents of a ring are never reached under 30% packet loss', () => {
   // An update gets 0.7/0.3 agents far in each direction, of the 31 that lack it.
   expectNear(measure(ring(0.3), 3000)['environment.unserved'], 100 * (1 - (2 * 0.7) / 0.3 / 31), 2);
+});
+
+it('an update that reaches nobody leaves out everyone, but not before a slow protocol could pass it on', () => {
+  const cut = {
+    ...ring(0),
+    environment: { id: 'facts', limit: 1 },
+    faults: forGood('crash', 0, { many: 32 }),
+  };
+  expect(measure(cut, 60)['environment.unserved']).toBe(100);
+  const slow = { ...cut, protocol: { id: 'gossip', periodSeconds: 30 } };
+  expect(measure(slow, 60)['environment.unserved']).toBeNaN();
+  expect(measure(slow, 600)['environment.unserved']).toBe(100);
 });
 
 it('Raft without a majority leaves five sixths of its commands unanswered', () => {

@@ -32,12 +32,18 @@ interface Values {
 export const countCarriers = ({ witnesses }: Values, n: number): number =>
   Math.min(n, Math.max(1, Math.round(witnesses * n)));
 
-/** An agent that lacks an update counts once that update is far older than deliveries take, or has left the buffer. */
-function unreachedPercent(state: FactsState, { items, now, n }: Host, values: Values): number {
-  const { created, delayCount, delaySum, lastCompletionSeconds } = state;
+/** How long an update may spread. Until the first delivery, one hop of the protocol stands for it. */
+function spreadPatience({ delayCount, delaySum, lastCompletionSeconds }: FactsState, host: Host): number {
+  if (delayCount === 0) return patienceSeconds(host.sharePauseSeconds + host.expectedLatencySeconds, 1);
   // The last agent waits about twice as long as the average one.
-  const longestSeconds = Math.max(lastCompletionSeconds, 2 * ratio(delaySum, delayCount));
-  const patience = patienceSeconds(longestSeconds, delayCount);
+  return patienceSeconds(Math.max(lastCompletionSeconds, 2 * ratio(delaySum, delayCount)), delayCount);
+}
+
+/** An agent that lacks an update counts once that update is far older than deliveries take, or has left the buffer. */
+function unreachedPercent(state: FactsState, host: Host, values: Values): number {
+  const { items, now, n } = host;
+  const { created, delayCount } = state;
+  const patience = spreadPatience(state, host);
   let missing = created * (n - countCarriers(values, n)) - delayCount;
   for (let slot = 0; slot < items.capacity; slot++)
     if (items.live[slot] && now - items.bornAt[slot] <= patience) missing -= n - items.reached[slot];
