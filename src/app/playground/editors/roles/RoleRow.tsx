@@ -2,6 +2,7 @@ import { ChevronRight } from 'lucide-react';
 import { type ReactNode, useState } from 'react';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { START, type Workflow } from '../../../../engine/contract/workflow.ts';
+import { bringIntoView } from '../../../common/hostPage.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
 import { announce } from '../../../common/store/announce.ts';
 import { useController } from '../../context.ts';
@@ -21,7 +22,7 @@ interface RoleRowProps {
 }
 
 /** The table often ends at the lower edge of the controls. */
-const reveal = (element: HTMLElement | null): void => void element?.scrollIntoView({ block: 'center' });
+const reveal = (element: HTMLElement | null): void => bringIntoView(element, 'center');
 
 /** A node's name, time, model and rates. Unfolding it shows the rest. */
 export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: RoleRowProps): ReactNode {
