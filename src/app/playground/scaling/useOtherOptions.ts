@@ -17,7 +17,9 @@ function withPrice(curve: SimulatedCurve, own: SimulatedCurve): SimulatedCurve {
   const { cost = '' } = own.variant.measure;
   const [theirs, ours] = [curve, own].map(({ samples }) => samples.at(-1)?.means[cost] ?? NaN);
   const ratio = Number((theirs / ours).toPrecision(2));
-  return Number.isFinite(ratio) && ratio !== 1 ? { ...curve, label: `${curve.label}, ${ratio}× cost` } : curve;
+  return Number.isFinite(ratio) && ratio !== 1
+    ? { ...curve, label: `${curve.label}, ${ratio}× cost` }
+    : curve;
 }
 
 /** The curves of a row's other options, if the design has rows. They are computed after the user's own. */
@@ -28,6 +30,9 @@ export function useOtherOptions(setup: ScalingSetup, isWanted: boolean): OptionC
   return useMemo(() => {
     if (results.length === 0) return undefined;
     const [own, ...others] = simulatedCurves(joined, results);
-    return { ownLabel: own.label, curves: others.filter(({ isFinal }) => isFinal).map((curve) => withPrice(curve, own)) };
+    return {
+      ownLabel: own.label,
+      curves: others.filter(({ isFinal }) => isFinal).map((curve) => withPrice(curve, own)),
+    };
   }, [joined, results]);
 }
