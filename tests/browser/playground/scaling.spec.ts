@@ -159,7 +159,10 @@ test('a benchmark with two systems gives two curves, and another reading can be 
   await expect(playground.picker('Read as')).toHaveValue('latency');
   await page.getByRole('button', { name: 'Preview' }).click();
   await expect(page.getByRole('row', { name: '2 3 ms mutex 714.3/s' })).toBeVisible();
-  await expect
-    .poll(async () => (await readLink(page.url())).view.measured)
-    .toMatchObject({ y: 'Latency', group: ['Lock'], curve: 'sharded' });
+  await page.keyboard.press('Escape');
+  await playground.button('Share').click();
+  const link = page.getByRole('dialog', { name: 'Share' }).getByRole('textbox', { name: 'Link' });
+  await expect(link).toHaveValue(/#v2\./);
+  const { view } = await readLink(await link.inputValue());
+  expect(view.measured).toMatchObject({ y: 'Latency', group: ['Lock'], curve: 'sharded' });
 });
