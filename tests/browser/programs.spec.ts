@@ -108,7 +108,7 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
     page.waitForEvent('download', { timeout: 60_000 }),
     lab.button('Download CSV').click(),
   ]);
-  expect(readFileSync(await gradebook.path(), 'utf8')).toContain('\nStudent 1,,0,1,');
+  expect(readFileSync(await gradebook.path(), 'utf8')).toContain('\nStudent 1,0,1,');
   await expect(row).toContainText('Solved');
 });
 

@@ -339,9 +339,9 @@ async function grade(files: readonly File[]) {
   const [header, ...rows] = toGradebook(lesson!, students, verifications);
   return rows.map((row) => ({
     name: row[0],
-    correct: row[2],
-    solved: row[3],
-    found: row.slice(4, header.indexOf('Times started over')),
+    correct: row[1],
+    solved: row[2],
+    found: row.slice(3, header.indexOf('Times started over')),
     outOf: row.slice(-3, -1),
   }));
 }

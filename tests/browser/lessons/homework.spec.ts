@@ -334,7 +334,7 @@ test('two students share a browser, and are graded after a typo is mended', asyn
   await page.locator('input[type=file]').setInputFiles([first, second]);
   const gradebook = readFileSync(await app.save('Download CSV'), 'utf8');
   expect(gradebook).toMatch(
-    /\nStudent 1,,1,0,0,A,1,.*,\nStudent 2,,0,0,0,B,0,.*,second start on this computer\n/,
+    /\nStudent 1,1,0,0,A,1,.*,\nStudent 2,0,0,0,B,0,.*,second start on this computer\n/,
   );
 });
 
@@ -396,7 +396,7 @@ test('the editor asks which earlier option each reworded one is, and the marks f
   await lab.open('lessons/results');
   await expect(app.button('Add files')).toBeVisible();
   await page.locator('input[type=file]').setInputFiles(result);
-  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain('\nStudent 1,,1,0,0,B,1,');
+  expect(readFileSync(await app.save('Download CSV'), 'utf8')).toContain('\nStudent 1,1,0,0,B,1,');
 });
 
 test('an answer in a question step is graded, and own and begun lessons stand first', async ({

@@ -20,7 +20,7 @@ for (const [id, scores] of Object.entries<Scores>(readJson('homework/scores')))
     await expect(app.button('Download CSV')).toBeEnabled({ timeout: 60_000 });
     const gradebook = readFileSync(await app.save('Download CSV'), 'utf8');
     for (const [name, { correct, solved, restarts }] of Object.entries(scores))
-      expect(gradebook).toContain(`\n${name},,${correct},${solved},${restarts},`);
+      expect(gradebook).toContain(`\n${name},${correct},${solved},${restarts},`);
   });
 
 test('the work that release 0.5 stored is handed in whole', async ({ app, lab, page }) => {

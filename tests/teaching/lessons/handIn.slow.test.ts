@@ -397,7 +397,7 @@ describe('a class’s files', () => {
     expect([...problems, ...roster.problems]).toEqual([]);
     const verified = verdictOn(roster.students[0]);
     expect(encodeCsv(toGradebook(stored, roster.students, verified)).split('\n')[1]).toBe(
-      'Student 1,,1,1,1,B,1,Solved,after solving,2,result-v1.json,0,1,1,',
+      'Student 1,1,1,1,B,1,Solved,after solving,2,result-v1.json,0,1,1,',
     );
   });
 
@@ -421,9 +421,9 @@ describe('a class’s files', () => {
   it('give a gradebook in which a name stays text', () => {
     const result = resultOf('=1+1, é', answered(1), checked(false));
     expect(encodeCsv(toGradebook(lesson, [studentOf(result)], new Map())).split('\n')).toEqual([
-      '\uFEFFName,Email or student id,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
+      '\uFEFFName,Correct predictions (of 1),Solved unaided (of 1),Times started over,Step 1 answer,Step 1 correct,' +
         'Step 2 result,Step 2 saw the solution,Step 2 attempts,File,Hints used,Predictions that count,Tasks that count,Remarks',
-      `"'=1+1, é",,1,0,0,B,1,Not solved,,1,a.json,0,1,1,`,
+      `"'=1+1, é",1,0,0,B,1,Not solved,,1,a.json,0,1,1,`,
       '',
     ]);
   });

@@ -135,9 +135,10 @@ export function toGradebook(
     [`Causes found (of ${mysteryCount})`, score('found')],
     ['Mysteries that count', score('mysteries')],
   ];
+  const idColumn: Column = ['Email or student id', ({ result }) => result.studentId];
   const columns: Column[] = [
     ['Name', ({ result }) => result.name],
-    ['Email or student id', ({ result }) => result.studentId],
+    ...(students.some(({ result }) => result.studentId) ? [idColumn] : []),
     [`Correct predictions (of ${steps.filter(({ prediction }) => prediction).length})`, score('correct')],
     [`Solved unaided (of ${steps.filter(hasTask).length})`, score('solved')],
     ...(mysteryCount > 0 ? mysteryColumns : []),
