@@ -137,6 +137,12 @@ describe('a time limit', () => {
     expect(no.curves[0].split(' ')).toHaveLength(1 + list.split(' ').length);
   });
 
+  it('is not seen where the longest times have fewer decimals than the rest', () => {
+    const { curves, doubts } = read(times('3070 3070 3040 3020 812.4 807.7 431.5 428.1 215.2 219.6'));
+    expect(curves[0].split(' ')).toHaveLength(11);
+    expect(doubts).toEqual([]);
+  });
+
   it('is not seen in a first size that two systems share', () => {
     const text = 'system,threads,seconds\na,1,84.3\na,2,45.1\na,4,25.7\nb,1,84.3\nb,2,43.9\nb,4,22.8';
     expect(read(text).curves).toEqual(['a: 1,84.3 2,45.1 4,25.7', 'b: 1,84.3 2,43.9 4,22.8']);

@@ -55,7 +55,10 @@ export function findTimeLimit(table: MeasurementTable, reading: Reading): TimeLi
   const roundness = roundnessOf(limit);
   const isRoundest =
     others.length >= MIN_OTHER_TIMES && others.every((time) => roundnessOf(time) < roundness);
-  const isFarRounder = roundness - (median(others, roundnessOf) ?? 0) >= SURE_DIGITS;
+  // Large times are often written with fewer decimals, so the next largest must be less round too.
+  const isFarRounder =
+    roundness - (median(others, roundnessOf) ?? 0) >= SURE_DIGITS &&
+    roundness > roundnessOf(max(others) ?? 0);
   const isCommonest = rollups(others, ({ length }) => length, Number).every(
     ([, count]) => count < capped.length,
   );
