@@ -6,6 +6,7 @@ import { graphRunsText, repeat } from '../extras/traces/workflow/graphRuns.ts';
 import { findings } from './axe.ts';
 import { dropFile } from './dropFile.ts';
 import { expect, test } from './lab.ts';
+import { readLink } from './readLink.ts';
 
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
@@ -46,6 +47,15 @@ test('LangGraph runs open beside their simulation, and one width gets a question
   await dropFile(page, 'runs.jsonl', runsAt(2, 4));
   await expect(page.getByText('Measured: recorded runs').first()).toBeVisible();
   await expect(page.getByText(/mock model/).first()).toBeVisible();
+  await lab.button('Share').click();
+  const share = page.getByRole('dialog', { name: 'Share' });
+  const { scenario, view } = await readLink(await share.getByRole('textbox', { name: 'Link' }).inputValue());
+  expect(JSON.parse(String(scenario.environment.graph)).nodes).toMatchObject({
+    plan: { next: [{ to: ['work'] }] },
+    work: { copies: 'width' },
+  });
+  expect(view.measured?.rows).toHaveLength(10);
+  await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'Show the laws' }).click();
   await expect(page.getByRole('region', { name: 'Learned laws' })).toContainText('width');
   await page.keyboard.press('Escape');
