@@ -138,6 +138,24 @@ it('an update that reaches nobody does not lead on messages', async () => {
   expect(markWinner(results, rulesOf(setup), 'cost')).toEqual([undefined, undefined]);
 });
 
+it('a team that hangs before its first answer does not lead on messages', async () => {
+  const scenario = completeScenario({
+    ...ring,
+    agents: 4,
+    topology: { id: 'complete' },
+    environment: { id: 'tasks' },
+    architecture: { id: 'centralized' },
+  });
+  const document = { ...spreading(scenario), view: { duration: 600 } };
+  const runner = runnerFor(document);
+  const setup = withSeeds(await runner.setUp(plotting(document, { measure: 'world.sent' })), SEEDS);
+  const hung = completeScenario({ ...scenario, faults: [{ ...FAULTS[1], many: 4, atSeconds: 0 }] });
+  const results = [(await measure(runner, setup, hung))!, (await measure(runner, setup, scenario))!];
+  expect(results[0].outcomes[0]).toBeLessThan(results[1].outcomes[0] / 2);
+  expect(results[0].leftOut?.percent).toBe(100);
+  expect(markWinner(results, rulesOf(setup), 'cost')[0]).toBeUndefined();
+});
+
 async function readCurves(document: PlaygroundDocument) {
   const runner = runnerFor(document);
   const setup = await runner.setUp(document);

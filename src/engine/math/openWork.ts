@@ -39,10 +39,13 @@ interface Work {
   open?: number;
   /** Those of the open pieces that have waited too long. */
   overdue?: number;
+  /** Open work whose time cannot be foreseen. A slow start then looks like a hang, so it counts until some work has ended. */
+  unforeseen?: number;
 }
 
 /** The percentage of work that has failed, is overdue or has piled up. NaN until any has an outcome. */
-export function unservedPercent({ served, failed = 0, open = 0, overdue = 0 }: Work): number {
+export function unservedPercent({ served, failed = 0, open = 0, overdue = 0, unforeseen = 0 }: Work): number {
+  if (served + failed === 0 && unforeseen > 0) return 100;
   const unserved = failed + (isBacklog(open, served + failed + open) ? open : overdue);
   return percent(unserved, served + unserved);
 }

@@ -140,13 +140,23 @@ describe('a team', () => {
   });
 
   it.each(['one', 'poisson'])(
-    'has no success rate and no time if it hangs at once, with %s arrivals',
+    'serves nothing, and has no success rate or time, if it hangs at once, with %s arrivals',
     (arrivals) => {
       const values = measure({ ...team({ arrivals }), faults: forGood('hang', 0, { many: 4 }) }, 1000);
       for (const id of ['allRight', 'stepsRight', 'value-share', 'seconds', 'tokens'])
         expect(values[`environment.${id}`], id).toBeNaN();
+      expect(values['environment.unserved']).toBe(100);
     },
   );
+
+  it.each([
+    team(),
+    { environment: { id: 'attempts' }, architecture: { id: 'sampling' } },
+    { environment: { id: 'workflow' } },
+  ])('leaves out all its $environment.id only until the first has ended', (scenario) => {
+    expect(measure(scenario, 0.01)['environment.unserved']).toBe(100);
+    expect(measure(scenario, 600)['environment.unserved']).toBe(0);
+  });
 
   it('takes no less time for the tasks that it gives up', () => {
     const values = measure({ ...team({ deadlineSeconds: 60 }), faults: hungLead }, 1000);

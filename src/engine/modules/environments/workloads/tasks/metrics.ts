@@ -174,6 +174,7 @@ export const metrics: readonly Metric<TasksState, Values>[] = [
         failed: state.answered - state.complete,
         open: values.arrivals === 'one' ? 0 : state.open.size,
         overdue: countOverdue(state, host, values),
+        unforeseen: state.open.size,
       }),
   },
   {

@@ -4,6 +4,7 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
+import { unservedPercent } from '../../../../math/openWork.ts';
 import { percentile } from '../requests/percentiles.ts';
 import type { Outcome } from './results.ts';
 import type { Totals, WorkflowState } from './state.ts';
@@ -142,14 +143,21 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     },
     ({ failed }) => failed,
   ),
-  shareOfRuns(
-    {
-      id: 'unserved',
-      label: 'Runs without a result',
-      help: 'Share of runs that have failed, or are still open after twice the time of all served runs together.',
-    },
-    (state, host) => state.failed + countOverdue(state, host),
-  ),
+  {
+    id: 'unserved',
+    label: 'Runs without a result',
+    unit: '%',
+    help: 'Share of runs that have failed, or are still open after twice the time of all served runs together.',
+    better: 'less',
+    sinceStartOnly: true,
+    read: (state, host) =>
+      unservedPercent({
+        served: countServed(state),
+        failed: state.failed,
+        overdue: countOverdue(state, host),
+        unforeseen: Number(state.isRunning),
+      }),
+  },
   {
     id: 'runs',
     label: 'Runs finished',
