@@ -4,7 +4,7 @@ import { getOrCreate } from '../values.ts';
 import type { ListPrice, PriceQuery } from './cost.ts';
 
 /** The table has no date of its own. This is the day on which this version was published; update both together. */
-export const PRICE_TABLE = { name: '@pydantic/genai-prices', version: '0.1.13', date: '2026-10-15' };
+export const PRICE_TABLE = { name: '@pydantic/genai-prices', version: '0.4.3', date: '2027-01-07' };
 
 /** The id of a model on Amazon Bedrock, such as "us.anthropic.claude-…". */
 const BEDROCK_ID = /^(?:[a-z]+\.)?(?:amazon|anthropic|cohere|deepseek|meta|mistral)\./;
