@@ -27,12 +27,12 @@ export const entryWords: Readonly<Record<string, string>> = {
   turned: 'hacked compromised prompt injection spreads hijacked malicious email web page infect',
   architecture: 'research paper study evidence benchmark results',
   'your-system':
-    'my own agents, how many agents should I run, coding agents, parallel sessions, Claude Code sessions, subagents, test queue, CI queue, merge queue, code review, reviewers, pull requests pile up, rate limit, API quota, tokens per minute limit, token limit, 429, where is my bottleneck, waiting, capacity planning, staffing, support desk, tickets, backlog, batch of documents, keep up, calculator, estimate, recommend, advice',
+    'my own agents, how many agents should I run, coding agents, parallel sessions, Claude Code sessions, subagents, test queue, CI queue, merge queue, merge conflicts, code review, reviewers, pull requests pile up, rate limit, API quota, tokens per minute limit, token limit, 429, where is my bottleneck, waiting, capacity planning, staffing, support desk, tickets, backlog, batch of documents, keep up, calculator, estimate, recommend, advice',
   'design-a-team':
     'build my own team, make a multi-agent system, combine architecture protocol and learning, which design is best, mix and match',
   'how-far':
     'database stops scaling bottleneck adding more servers machines threads cores slower mutex diminishing returns double faster hardware throughput',
-  'hot-service': 'microservices scale better than monolith split app hotspot busy popular duplicate spike',
+  'hot-service': 'monolith, microservices scale better split app hotspot busy popular duplicate spike',
   'retry-storm': 'outage never recovers thundering herd timeout traffic website stays down blip refresh site',
   services: 'whole app site down bug crash part break isolate',
   gossip: 'spread news information update quickly tell friends thousand everyone machines reach notify',

@@ -206,3 +206,16 @@ it.each([
 it('offers the import for a spreadsheet', () => {
   expect(search('spreadsheet')[0].title).toBe('Import your own evaluation');
 });
+
+it('finds the editors, Your system and the examples of services by what people call them', () => {
+  for (const query of ['payoff', 'draw'])
+    expect(topThree(query).map(({ title }) => title)).toContain('Draw a network, a map or a payoff matrix');
+  expect(topThree('merge conflicts').map(({ target }) => target)).toContain('your-system');
+  const examples = search('monolith').filter(({ kind }) => kind === 'Example');
+  expect(examples.slice(0, 4).map(({ slug }) => slug)).toEqual([
+    'microservices',
+    'how-far',
+    'hot-service',
+    'services',
+  ]);
+});

@@ -136,6 +136,13 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       target: { page: 'measurements' },
     },
     {
+      kind: 'Section',
+      title: 'Draw a network, a map or a payoff matrix',
+      description: 'Link agents by hand, put walls into a maze, or type a game’s payoffs.',
+      keywords: 'edit network, edit map, edit matrix, editor, own graph',
+      target: { page: 'playground', anchor: 'edit-the-network' },
+    },
+    {
       kind: 'Help',
       title: 'The map of When?',
       description: 'Where each design wins, over two settings.',
