@@ -1,5 +1,6 @@
 import { createContext, type ReactNode, type Ref, use } from 'react';
 import { createPortal } from 'react-dom';
+import type { PageCommand } from './commands.ts';
 import { MenuGroup, MenuItem } from './MenuItems.tsx';
 
 /** The parts of the View menu that pictures and tabs fill. */
@@ -21,22 +22,21 @@ export function ViewMenuItems({ slot = 'settings', children }: ViewMenuItemsProp
   return target && createPortal(children, target);
 }
 
-interface ViewActionProps {
-  label: string;
+interface ViewActionProps extends Omit<PageCommand, 'run'> {
   /** The style of the button that it is where there is no View menu. */
   className: string;
   onSelect(): void;
 }
 
 /** A row of the View menu. Present has no such menu, and shows a button in place. */
-export function ViewAction({ label, className, onSelect }: ViewActionProps): ReactNode {
+export function ViewAction({ className, onSelect, ...text }: ViewActionProps): ReactNode {
   return use(ViewMenuContext) ? (
     <ViewMenuItems>
-      <MenuItem {...{ label, onSelect }} />
+      <MenuItem {...text} onSelect={onSelect} />
     </ViewMenuItems>
   ) : (
     <button type="button" className={className} onClick={onSelect}>
-      {label}
+      {text.label}
     </button>
   );
 }

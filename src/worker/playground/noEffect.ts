@@ -6,7 +6,7 @@ import type { Param } from '../../engine/contract/params.ts';
 import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
-import { holds, unmetNeed } from '../../engine/contract/prerequisites.ts';
+import { holds, readsLinks, unmetNeed } from '../../engine/contract/prerequisites.ts';
 import type { Family } from '../../document/family.ts';
 import { disseminates } from '../../document/fit.ts';
 
@@ -63,10 +63,16 @@ export function describeIdleModule(find: FindModule, scenario: Scenario, family:
   if (hasProgram(scenario)) return null;
   if (family === 'protocol') return describeIdleProtocol(find, scenario);
   if (family === 'network') return describeIdleNetwork(find, scenario);
-  // Learners may meet their neighbours, and faults may follow links, without any message.
-  const mayUseLinks = scenario.learner || scenario.faults?.length;
-  return family === 'topology' && !mayUseLinks ? describeIdleNetwork(find, scenario) : null;
+  if (family === 'topology') return readsLinks(find, scenario) ? null : describeIdleNetwork(find, scenario);
+  return family === 'population' && exercisesProtocol(scenario)
+    ? 'No effect: these agents neither work nor learn.'
+    : null;
 }
+
+/** A sentence on why a scenario does without a family. */
+export const describeAbsentModule = (find: FindModule, scenario: Scenario, family: Family): string =>
+  describeIdleModule(find, scenario, family) ??
+  (family === 'population' ? 'Choose one to make the agents differ.' : `This task needs no ${family}.`);
 
 /** A sentence on why a parameter has no effect: the scenario lacks what it needs, or its caveat applies. */
 export function describeIdleParameter(

@@ -6,7 +6,7 @@ import { test as base, expect } from '../lab.ts';
 
 export { expect };
 
-const moduleFamilies = ['Learner', 'Architecture', 'Protocol', 'Environment', 'Population', 'Topology'];
+const moduleFamilies = ['Learner', 'Architecture', 'Protocol', 'Task', 'Population', 'Topology'];
 const unitFactors: Record<string, number> = { ms: 0.001, min: 60, h: 3600 };
 
 export async function closeMenu(page: Page): Promise<void> {

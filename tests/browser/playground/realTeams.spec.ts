@@ -39,7 +39,7 @@ test('the Task menu chooses what was measured and what is simulated', async ({ p
   await playground.button('Measured').click();
   await expect(rows.nth(2)).toContainText('Shell tasks: team 25%');
   await playground.click('All parameters');
-  await page.getByRole('button', { name: /^Environment/ }).click();
+  await page.getByRole('button', { name: /^Task / }).click();
   const share = page.getByRole('textbox', { name: 'Decomposability value' });
   await share.fill('75');
   await share.press('Enter');

@@ -336,7 +336,7 @@ test('13. a scenario is built from blank, with title and charts following', asyn
   await expect(playground.button(/Hedg.*needs an architecture/)).toBeDisabled();
   await playground.page.keyboard.press('Escape');
 
-  await playground.choose('Environment', 'job-shop');
+  await playground.choose('Task', 'job-shop');
   await expect(playground.title).toHaveText(/job.shop/i);
   await playground.seek(1);
   expect(await playground.lastValue('Operations completed')).toBeGreaterThan(10);

@@ -129,7 +129,7 @@ describe('choosing a module', () => {
   it('says which other settings it changed', () => {
     const { scenario } = choose(blankDocument, 'protocol', 'raft');
     expect(describeAdjustments(catalog, blankDocument.scenario, scenario, 'protocol').join()).toMatch(
-      /Environment: .*15 ms/,
+      /Task: .*15 ms/,
     );
   });
 

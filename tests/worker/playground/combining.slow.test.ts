@@ -43,7 +43,7 @@ const systems: [name: string, scenario: Scenario, seconds: number, idle: string[
     'independent Q-learning',
     systemOf('bandit', { learner: { id: 'q-learning' } }),
     5,
-    ['protocol', 'network'],
+    ['protocol', 'network', 'topology'],
   ],
   ['cooperative UCB', systemOf('bandit', { learner: { id: 'coop-ucb' } }), 5, ['protocol']],
   ['decentralized SGD', sgd, 10, ['protocol', 'learner.liars']],
@@ -107,6 +107,28 @@ describe.each(systems)('in %s', (_name, scenario, seconds, expectedIdle) => {
     expect(unavailableReason(find, scenario, 'faults', 'skew') === null).toBe(
       String(skewed) !== String(outcome(scenario)),
     );
+  });
+});
+
+describe('without messages, the topology', () => {
+  const crash = { id: 'crash', law: 'once', atSeconds: 1, lastsSeconds: 0 };
+  const game = (learner: string) => systemOf('matrix-game', { agents: 12, learner: { id: learner } });
+  const pool = (faults: Scenario['faults']) => systemOf('tasks', { architecture: { id: 'pool' }, faults });
+
+  it.each([
+    ['learners that play alone', game('q-learning'), false],
+    ['learners that imitate a neighbour', game('imitation'), true],
+    ['a crash of random agents', pool([crash]), false],
+    ['a crash of the hubs', pool([{ ...crash, who: 'hubs' }]), true],
+  ])('is said to matter only if it does, with %s', (_name, scenario, matters) => {
+    const [ring, star] = ['ring', 'star'].map((id) => {
+      const world = openWorld({ ...scenario, topology: { id } }, [], { checks: false });
+      world.advance(60);
+      const results = Object.entries(metricValues(world)).filter(([metric]) => !metric.startsWith('faults'));
+      return String([...world.alive, ...results]);
+    });
+    expect(ring !== star).toBe(matters);
+    expect(describeIdleModule(find, scenario, 'topology') === null).toBe(matters);
   });
 });
 

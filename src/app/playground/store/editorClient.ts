@@ -15,7 +15,3 @@ function callOnce<T>(call: Call<T>): Promise<T> {
 
 /** Calls the worker that parses links and files and edits scenarios. It starts on first use. */
 export const callEditor = <T>(call: Call<T>): Promise<T> => retryDownloads(() => callOnce(call));
-
-/** Downloads what a change of module needs. The change itself reports a failure. */
-export const preloadEditor = (): Promise<void> =>
-  callOnce((editor) => editor.preload()).catch(() => undefined);

@@ -1,10 +1,12 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import type { Scene } from '../../../engine/contract/scene.ts';
 import type { EditableCell, HitArea } from './draw/panel.ts';
 import { focusMainView } from '../../common/focus.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { ViewAction } from '../../common/ViewMenuItems.tsx';
 import type { EditorProps, SceneEditors } from './editorProps.ts';
+import { describeEditor, editorRequest, isEditable } from './store/editableScene.ts';
 
 interface SceneEditor {
   /** The scene that is being edited. */
@@ -25,16 +27,6 @@ interface SceneEditor {
 /** The edited scene as it was last painted. `key` changes when the editor needs to render again. */
 type Drawn = Pick<EditorProps<EditableCell['scene']>, 'scene' | 'cells'> & { key: string };
 
-function isEditable(scene: Scene): boolean {
-  if (scene.kind === 'grid') return scene.placeable.length > 0;
-  return scene.kind === 'matrix' && scene.settings !== undefined;
-}
-
-const BUTTON_LABELS: Partial<Record<Scene['kind'], string>> = {
-  grid: 'Edit map',
-  matrix: 'Edit matrix',
-};
-
 const editedContents = (scene: Drawn['scene']): unknown =>
   scene.kind === 'grid' ? scene.cells.join() : scene.settings;
 
@@ -45,6 +37,11 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   const [drawn, setDrawn] = useState<Drawn | null>(null);
   const editable = scenes.find(isEditable);
   const isEditing = isOpen && editable !== undefined;
+  const isRequested = useStore(editorRequest) && editable !== undefined;
+  if (isRequested && !isOpen) setOpen(true);
+  useEffect(() => {
+    if (isRequested) editorRequest.setState(false);
+  }, [isRequested]);
 
   function track(areas: readonly HitArea[], scale: number): void {
     const scene = isEditing ? areas.find(({ editable }) => editable)?.editable?.scene : undefined;
@@ -76,7 +73,6 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   const canPick = (area?: HitArea): boolean =>
     editors !== undefined && scenes.length > 0 && area?.node !== undefined;
 
-  const label = editable && BUTTON_LABELS[editable.kind];
   return {
     edited: isEditing ? editable : undefined,
     track,
@@ -84,8 +80,8 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
     pick(area) {
       if (area?.node !== undefined) editors?.openNode(area.node);
     },
-    button: label && !isEditing && (
-      <ViewAction className="viz-button" label={label} onSelect={() => setOpen(true)} />
+    button: editable && !isEditing && (
+      <ViewAction className="viz-button" {...describeEditor(editable)} onSelect={() => setOpen(true)} />
     ),
     bar: isEditing && (
       <div className="scene-editor">

@@ -4,7 +4,13 @@ import { defineFault } from '../../contract/fault.ts';
 import { agentsIn } from '../../contract/share.ts';
 import { spreadScenes } from './byzantineScene.ts';
 import { awaitRole, isVacant } from './schedule/roles.ts';
-import { selectTargets, targetParams, targetRoles, warnOfNoTarget } from './schedule/targets.ts';
+import {
+  selectTargets,
+  targetParams,
+  targetRoles,
+  targetsByLinks,
+  warnOfNoTarget,
+} from './schedule/targets.ts';
 
 const BEHAVIOURS = { silent: SILENT, equivocating: EQUIVOCATING, delaying: DELAYING, lying: LYING };
 
@@ -87,7 +93,7 @@ export const byzantine = defineFault<typeof params, State>({
   words: 'Byzantine fault, adversary, malicious, traitors, liars, hackers, attack, sabotage, poisoning',
   source:
     'Lamport, Shostak & Pease, The Byzantine generals problem, ACM TOPLAS 4(3), 1982; compromise by message: Lee & Tiwari, Prompt infection, arXiv:2410.07283, 2024.',
-  profile: { needs: ['communication'], dropsMessages: true },
+  profile: { needs: ['communication'], dropsMessages: true, readsLinks: targetsByLinks },
   params,
   timers: ['await role'],
   warnings: ({ n }, values, _scenario, modules) => warnOfNoTarget(n, values, values.liars, modules),

@@ -44,7 +44,7 @@ export const cascade = defineFault<typeof params, { initialLoads: Float64Array }
   },
   words: 'Motter-Lai, cascade, domino, blackout, power grid, overload, chain reaction',
   source: 'Motter & Lai, Cascade-based attacks on complex networks, Physical Review E 66, 065102, 2002.',
-  profile: { needs: ['sparseTopology'] },
+  profile: { needs: ['sparseTopology'], readsLinks: true },
   params,
   timers: ['shift'],
   timerSeconds: ({ shiftSeconds }) => ({ shift: shiftSeconds }),

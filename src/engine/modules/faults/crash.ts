@@ -2,6 +2,7 @@ import { largestRunningComponent } from '../../contract/connectivity.ts';
 import type { Host } from '../../contract/host.ts';
 import { number } from '../../contract/params.ts';
 import { defineAgentFault } from './schedule/agents.ts';
+import { targetsByLinks } from './schedule/targets.ts';
 
 const params = {
   wiped: number({
@@ -43,6 +44,7 @@ export const crash = defineAgentFault({
     'The models of crash-recovery and crash-stop; Cachin, Guerraoui & Rodrigues 2011, section 2.2. Per-agent intervals give the churn model of Rhea et al., Handling churn in a DHT, USENIX 2004.',
   params,
   profile: {
+    readsLinks: targetsByLinks,
     compareNotes: [
       {
         lists: ['protocol', 'protocol.mode'],

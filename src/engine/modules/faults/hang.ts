@@ -1,4 +1,5 @@
 import { defineAgentFault } from './schedule/agents.ts';
+import { targetsByLinks } from './schedule/targets.ts';
 
 /** A hang is modelled as an extreme slowdown, which outlasts a run but keeps completion times finite. */
 const SLOWDOWN = 10_000;
@@ -15,7 +16,7 @@ export const hang = defineAgentFault({
   },
   words: 'grey failure, hang, hung, stuck, zombie, deadlock',
   source: 'Huang et al., Gray failure: the Achilles’ heel of cloud-scale systems, HotOS 2017.',
-  profile: { needs: ['timedWork'] },
+  profile: { needs: ['timedWork'], readsLinks: targetsByLinks },
   params: {},
   inject(host, _values, agent) {
     host.traits.speed[agent] /= SLOWDOWN;

@@ -1,5 +1,6 @@
 import { number } from '../../contract/params.ts';
 import { defineAgentFault } from './schedule/agents.ts';
+import { targetsByLinks } from './schedule/targets.ts';
 
 const params = {
   times: number({
@@ -24,7 +25,7 @@ export const slow = defineAgentFault({
   },
   words: 'slow agents, fail-slow, limping, degraded',
   source: 'Gunawi et al., Fail-slow at scale, USENIX FAST 2018.',
-  profile: { needs: ['timedWork'] },
+  profile: { needs: ['timedWork'], readsLinks: targetsByLinks },
   params,
   inject(host, { times: slowdown }, agent) {
     host.traits.speed[agent] /= slowdown;

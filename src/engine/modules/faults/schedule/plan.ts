@@ -19,6 +19,7 @@ export const scheduleParams = {
     max: 1e6,
     countsAgents: 'all',
     live: true,
+    leads: true,
     when: { key: 'who', is: ['random', 'first', 'last', 'hubs', 'connected', 'region'] },
   }),
   each: toggle({

@@ -2,6 +2,7 @@ import type { Entry } from '../../../contract/entry.ts';
 import { degree, type Graph, neighbour } from '../../../contract/graph.ts';
 import type { Host } from '../../../contract/host.ts';
 import { choice, integer, text, type ValuesOf } from '../../../contract/params.ts';
+import type { Fact } from '../../../contract/profile.ts';
 import { agentsIn, listIndices } from '../../../contract/share.ts';
 import { agentsInRole, hasRole, LEADING_ROLES } from './roles.ts';
 
@@ -63,6 +64,9 @@ export const targetParams = {
     when: { key: 'who', is: ['domain'] },
   }),
 };
+
+/** For a fault's `profile.readsLinks`: the targets that the topology decides. */
+export const targetsByLinks: Fact = [{ key: 'who', is: ['hubs', 'connected', 'region', 'domain'] }];
 
 export type Targeting = ValuesOf<typeof targetParams>;
 

@@ -50,6 +50,7 @@ export const timingParams = (betweenSeconds: number, lastsSeconds: number, inter
     scale: 'log',
     unit: 's',
     live: true,
+    leads: true,
     when: { key: 'law', is: ['random', 'regular'] },
   }),
   lastsSeconds: number({
@@ -61,6 +62,7 @@ export const timingParams = (betweenSeconds: number, lastsSeconds: number, inter
     max: 1e6,
     unit: 's',
     live: true,
+    leads: true,
   }),
   untilSeconds: number({
     label: 'End time',

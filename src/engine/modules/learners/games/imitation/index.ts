@@ -135,7 +135,7 @@ const learner = defineRlLearner<typeof params, ImitationMemory>({
     'Axelrod, evolution of cooperation, imitation, Pavlov, grim trigger, reciprocity, evolutionary game theory',
   source:
     'Axelrod & Hamilton, Science 211, 1981; Schlag, Journal of Economic Theory 78, 1998 (proportional imitation).',
-  profile: { problem: 'matrixGame' },
+  profile: { problem: 'matrixGame', readsLinks: true },
   demo: {
     topic: 'games',
     tagline: 'Copy the strategy of an agent that earns more',

@@ -1,0 +1,111 @@
+import { readFileSync } from 'node:fs';
+import { gzipSync } from 'node:zlib';
+import type { Page } from '@playwright/test';
+import { expect, type PlaygroundDriver, test } from './fixture.ts';
+
+const group = (page: Page, name: string) =>
+  page.getByRole('group', { name: `${name} settings`, exact: true });
+const headings = (page: Page) => page.locator('.all-parameters-group > button > strong');
+const unfold = (page: Page, name: string) => headings(page).getByText(name, { exact: true }).click();
+
+async function openPanel(playground: PlaygroundDriver, example: string): Promise<void> {
+  await playground.openExample(example);
+  await playground.click('All parameters');
+}
+
+test('opening the panel downloads no module, and at most 150 kB in ten requests', async ({
+  lab,
+  playground,
+  page,
+}) => {
+  const requested: string[] = [];
+  page.context().on('request', (request) => requested.push(new URL(request.url()).pathname));
+  /** Downloads in the background begin whenever the page is idle. */
+  async function takeRequests(): Promise<string[]> {
+    let count: number;
+    do {
+      count = requested.length;
+      await page.evaluate(
+        () => new Promise((resolve) => requestIdleCallback(() => setTimeout(resolve, 2000))),
+      );
+    } while (requested.length > count);
+    return requested.splice(0);
+  }
+  await playground.openExample('hidden-picture');
+  await expect(lab.finding).toBeVisible();
+  await takeRequests();
+  await playground.click('All parameters');
+  await unfold(page, 'Topology');
+  await expect(playground.picker('Topology').locator('[value=ring]')).toHaveCount(1);
+  const paths = await takeRequests();
+  await expect(page.getByRole('progressbar', { name: 'Downloading modules' })).toBeHidden();
+  expect(paths.filter((path) => /engine/.test(path))).toEqual([]);
+  expect(paths.length).toBeGreaterThan(0);
+  expect(paths.length).toBeLessThanOrEqual(10);
+  const files = paths.map((path) => readFileSync(new URL(`../../../dist${path}`, import.meta.url)));
+  expect(files.reduce((sum, file) => sum + gzipSync(file).length, 0)).toBeLessThanOrEqual(150_000);
+});
+
+test('Task comes first, and what has no effect is in one closed line with its reason', async ({
+  playground,
+  page,
+}) => {
+  await openPanel(playground, 'commons');
+  await expect(headings(page)).toHaveText(['Task', 'Learner', 'Not used here']);
+  await unfold(page, 'Not used here');
+  await expect(group(page, 'Topology').getByRole('note')).toHaveText(
+    'No effect: these agents send no messages.',
+  );
+  await expect(group(page, 'Architecture').getByRole('note')).toHaveText('This task needs no architecture.');
+
+  // A family that comes into use takes the focus along, and its idle parameters stay behind.
+  await unfold(page, 'Population');
+  const population = playground.picker('Population');
+  await population.focus();
+  await population.selectOption('spread');
+  await playground.settle();
+  await expect(headings(page).nth(2)).toHaveText('Population');
+  await expect(population).toBeFocused();
+  await expect(population).toBeInViewport();
+  const skill = '[data-path="population.mean"]';
+  await expect(group(page, 'Population').locator(skill)).toHaveCount(0);
+  await expect(page.locator(skill).getByRole('note')).toContainText('needs tasks that take skill');
+
+  // A group that the user works in stays where it is.
+  await population.selectOption('');
+  await playground.settle();
+  await expect(group(page, 'Population').getByRole('note')).toBeVisible();
+  await expect(headings(page).nth(2)).toHaveText('Population');
+
+  await unfold(page, 'Not used here');
+  await playground.picker('Sharing').selectOption('policy');
+  await expect(headings(page).nth(3)).toHaveText('Protocol');
+  await expect(group(page, 'Topology')).toBeVisible();
+});
+
+test('a fault offers its rate and duration first, and Remove last', async ({ playground, page }) => {
+  await openPanel(playground, 'raft');
+  await playground.picker('Add fault').selectOption('crash');
+  const fault = group(page, 'Crashes');
+  await expect(fault.getByRole('slider').nth(0)).toHaveAccessibleName('Fault interval');
+  await expect(fault.getByRole('slider').nth(1)).toHaveAccessibleName('Fault duration');
+  await expect(fault.getByRole('button').last()).toHaveText('Remove');
+});
+
+for (const [example, family, editor] of [
+  ['raft', 'Topology', 'Edit network'],
+  ['q-learning', 'Task', 'Edit map'],
+  ['prisoners-dilemma', 'Task', 'Edit matrix'],
+])
+  test(`${family} offers ${editor}, from any view and a second time`, {
+    tag: editor === 'Edit map' ? [] : '@all',
+  }, async ({ playground, page }) => {
+    await openPanel(playground, example);
+    await unfold(page, family);
+    await playground.show('Charts');
+    for (let time = 0; time < 2; time++) {
+      await group(page, family).getByRole('button', { name: editor }).click();
+      await playground.button('Done editing').click();
+      await expect(playground.button('Done editing')).toBeHidden();
+    }
+  });
