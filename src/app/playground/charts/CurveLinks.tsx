@@ -1,5 +1,5 @@
 import { type ReactNode, useEffect, useRef } from 'react';
-import { savedRowsOf } from '../../../document/savedRows.ts';
+import { asksForMap } from '../../../document/scalingChoices.ts';
 import { useCommand } from '../../common/commands.ts';
 import { takeFocus } from '../../common/hostPage.ts';
 import { useController, usePlayground } from '../context.ts';
@@ -9,8 +9,8 @@ import { useOffersWhy } from './WhyPlace.tsx';
 
 /** Whether the map has the curve's place. A curve that the reader draws keeps it. */
 export function useShowsMap(): boolean {
-  const { when, scaling } = usePlayground('document').view;
-  return useHost().curve !== 'revealed' && (when ?? savedRowsOf(scaling) !== undefined);
+  const { view } = usePlayground('document');
+  return useHost().curve !== 'revealed' && asksForMap(view);
 }
 
 /** The button goes with its figure, so the one in the next figure takes the focus. */

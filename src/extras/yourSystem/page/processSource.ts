@@ -1,4 +1,4 @@
-import { savedRowsOf } from '../../../document/savedRows.ts';
+import { sweepsOnlyAgents } from '../../../document/scalingChoices.ts';
 import type { AnswerSource, SourceParts } from '../../../app/playground/source.ts';
 import { ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessDock, ProcessEditor, ProcessSheet } from './ProcessEditor.tsx';
@@ -22,7 +22,6 @@ const runParts: Partial<AnswerSource> = {
 
 /** Your system answers only for the number of agents. Another axis, or a table on its own, gets the general Scaling tab. */
 export const processParts: SourceParts = (_, { view }) => {
-  const { against = 'agents' } = view.scaling ?? {};
-  const isOwnAxis = against === 'agents' && !savedRowsOf(view.scaling) && !view.measured?.alone;
+  const isOwnAxis = sweepsOnlyAgents(view.scaling) && !view.measured?.alone;
   return isOwnAxis ? { ...runParts, Scaling: ProcessScaling } : runParts;
 };
