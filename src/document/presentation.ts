@@ -215,7 +215,7 @@ const describeFamily = (
   modulesOf(catalog, scenario).find(({ path }) => path === family)?.description;
 
 /**
- * A file of an earlier release gets no Try if it lacks the parameter or the menu that Try sets, or has its module
+ * A document gets no Try if it lacks the parameter or the menu that Try sets, or has its module
  * switched off. Nor does a comparison in which Try would change only one run.
  */
 function withUsableAction(catalog: Catalog, document: PlaygroundDocument, example: Example): Heading {

@@ -44,7 +44,7 @@ export interface QuestionOptions {
   texts?: readonly string[];
 }
 
-/** Names that links of earlier releases gave to a team's progress. */
+/** The names that a question's link has for a team's progress. */
 const formerCharts = new Map([
   ['right', 'environment.stepsRight'],
   ['spent', 'environment.tokens'],

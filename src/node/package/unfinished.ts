@@ -1,4 +1,4 @@
-/** A table from an earlier release holds the values so far of a run that stopped early. They must not pass for results. */
+/** A stored table may hold the values so far of a run that stopped early. They must not pass for results. */
 import { rollup } from 'd3';
 import { hasMetric, resolveMetricId, studyMetricsOf, termsOf } from '../../analysis/studies/metrics.ts';
 import { scenarioOf } from '../../analysis/studies/plan.ts';
@@ -33,7 +33,7 @@ function listLacking(study: Study, row: Row): string[] {
   return study.measure.filter((_, i) => termsOf(names[i]).some(isLacking));
 }
 
-/** The rows as this release writes them, with NaN for each value that a run does not have. */
+/** The rows with NaN for each value that a run does not have. */
 export function withoutUnfinished(study: Study, rows: readonly Row[]): Row[] {
   const keyOf = ({ design, values, ended }: Row): string => JSON.stringify([design, values, ended]);
   const lacking = rollup(

@@ -38,7 +38,7 @@ export const unpackLesson = (id: string): WrittenLesson =>
 
 /**
  * The copy for students of the lesson that `id` opened. It has the views as they are stored, with any former titles
- * and ranges, because progress of release 0.14 is found by a hash of the link.
+ * and ranges, because stored progress may be filed under a hash of the link.
  */
 export function toSharedCopy(id: string, lesson: Lesson): Lesson {
   const stored = id.startsWith(PACKED_PREFIX) ? unpackLesson(id).steps : [];

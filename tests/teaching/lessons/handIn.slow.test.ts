@@ -23,7 +23,7 @@ import {
 } from '../../../src/app/lessons/store/resultFile.ts';
 import { describeScore } from '../../../src/app/lessons/store/score.ts';
 import { withEvent, type WorkEvent, workOf } from '../../../src/app/lessons/store/work.ts';
-import { toFormerForm } from '../../../src/document/links/formerForm.ts';
+import { toFormerForm } from '../../../src/document/links/migrations/formerForm.ts';
 import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
 import { SeriesRun } from '../../../src/app/session/seriesRun.ts';
 import {

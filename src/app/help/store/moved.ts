@@ -8,7 +8,7 @@ const mergedPages: Readonly<Record<string, HelpLocation>> = {
   clusters: { page: 'cli', anchor: 'clusters' },
 };
 
-/** Headings of an earlier release, and where their subject is now. */
+/** Headings that stored links may name, and where their subject is. */
 const movedSections: Readonly<Record<string, string>> = {
   'architecture#add-a-module': 'contributing#add-a-module',
   'architecture#demos': 'contributing#demos',
@@ -120,7 +120,7 @@ const movedSections: Readonly<Record<string, string>> = {
   'views#how-the-network-is-drawn': 'views#network',
 };
 
-/** Where a location of any release is in today's manual. */
+/** Where a location is in the manual, even if its heading has moved. */
 export function resolveLocation(location: HelpLocation): HelpLocation {
   const moved = movedSections[`${location.page}#${location.anchor}`];
   if (moved) {

@@ -71,7 +71,7 @@ export function hashTask(step: Step): string {
 export const withFrozenIds = (lesson: Lesson): Lesson => ({
   ...lesson,
   id: lessonIdOf(identifyLesson(lesson)),
-  // The fields keep their order, on which the key of progress from release 0.14 depends.
+  // The fields keep their order, on which `formerProgressKey` depends.
   steps: lesson.steps.map((step, index) => ({
     ...step,
     id: stepIdOf(step, index),

@@ -50,7 +50,7 @@ export async function openLesson(id: string): Promise<OpenedLesson> {
 
 /** Validates a lesson's file, and returns the id that opens it. Examples that it names stay names. */
 export async function packLessonFile(file: File): Promise<string> {
-  // Releases up to 0.14 stored progress under a hash of this id, which a migrated view would change.
+  // `inheritProgress` looks for progress under a hash of this id, which a migrated view would change.
   const loaded = await callEditor((editor) => editor.loadLessonFile(file, { keepsView: true }));
   reportNotices(loaded);
   return packLesson(loaded.named?.written ?? loaded.lesson);

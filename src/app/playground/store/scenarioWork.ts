@@ -15,7 +15,7 @@ export const storedLink = (id: string): string => `playground?stored=${id}`;
 export const itemOfLink = (link: string): string | undefined =>
   splitFragment(link).query?.get('stored') ?? undefined;
 
-/** The heading needs the catalog, so `WorkKeeper` supplies it. This is for the scenarios of earlier releases. */
+/** The heading needs the catalog, so `WorkKeeper` supplies it. This is for a scenario that is stored without one. */
 function findTitle({ view, scenario, example }: JsonObject): string {
   const titles = [isObject(view) && view.title, isObject(scenario) && scenario.title, example];
   return titles.find((title) => typeof title === 'string') ?? 'Scenario';
@@ -62,7 +62,7 @@ export function findLatestSystem(): string | undefined {
     ?.item.id;
 }
 
-/** Releases up to 0.14 kept scenarios that were too large for a link in IndexedDB. Each gets an item that points to it. */
+/** Gives an item to each scenario in IndexedDB that none points to. */
 export async function adoptFormerScenarios(): Promise<void> {
   const formerKeys = await listKeys(FORMER_DOCUMENT_PREFIX);
   for (const bodyKey of formerKeys) {

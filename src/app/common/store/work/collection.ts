@@ -130,7 +130,7 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
 
   function toRow(item: WorkItem, body: T | undefined): WorkRow {
     const isDamaged = body === undefined && !isStoredApart(item);
-    // Summarizing fails for a damaged body. A record of an earlier release has no title of its own.
+    // Summarizing fails for a damaged body. An adopted record has no title of its own.
     const summary = body && rules.summarize(body, item.id);
     const { title, detail, tag } = item.title || !summary ? item : summary;
     const link = isDamaged || awaitsBody(item) ? undefined : rules.linkOf(item.id, body);

@@ -90,7 +90,7 @@ export function partsOf({ kind, id }: WorkItem, among = itemStore.getState()): W
   return scenario ? [scenario] : [];
 }
 
-/** Fills in the relations that earlier releases kept in a program's id. It is for items that are read, never for new ones. */
+/** Fills in the relations that a stored program has only in its id. It is for items that are read, never for new ones. */
 export function withRelations(items: readonly WorkItem[]): WorkItem[] {
   return items.map((item) => {
     const [slot, version] = item.id.split('~');

@@ -2,7 +2,7 @@
  * The door for lessons of releases up to 0.14, which had no ids: their drafts, progress and result files. Everything
  * that passes it names its lesson, steps, questions and tasks as the present release does.
  */
-import { toFormerForm } from '../../../../document/links/formerForm.ts';
+import { toFormerForm } from '../../../../document/links/migrations/formerForm.ts';
 import { packJson, unpackJson } from '../../../../document/links/packedJson.ts';
 import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
 import { isObject } from '../../../../engine/contract/values.ts';

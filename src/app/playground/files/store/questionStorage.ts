@@ -1,4 +1,4 @@
-/** Reads what earlier releases kept in the browser for a question: texts too long for its link, and the reader's guess. */
+/** Reads what the browser may hold for a question: texts too long for its link, and the reader's guess. */
 import { get } from 'idb-keyval';
 import { allDesigns } from '../../../../content/questions/setting.ts';
 import { splitFragment } from '../../../../document/links/fragment.ts';

@@ -13,7 +13,7 @@ export interface Prices {
 
 /** One record for each model, so that two tabs do not overwrite each other's prices. */
 const records = storedRecords<Partial<Price>>('murmuration.price.', () => true);
-/** Releases up to 0.14 kept all prices in one record. */
+/** A record of all models' prices, which is only read. A model's own record overrides it. */
 const former = storedRecords<{ state: Prices }>('murmuration.prices', ({ state }) => isObject(state));
 
 const readPrices = (): Prices => ({

@@ -1,7 +1,7 @@
 /** Takes back what the door adds to a document, for the sake of keys that earlier releases made by hashing it. */
-import { isRunNumber } from '../../content/schema/compareRuns.ts';
-import type { PinnedRun, PlaygroundDocument } from '../../content/schema/document.ts';
-import { isObject } from '../../engine/contract/values.ts';
+import { isRunNumber } from '../../../content/schema/compareRuns.ts';
+import type { PinnedRun, PlaygroundDocument } from '../../../content/schema/document.ts';
+import { isObject } from '../../../engine/contract/values.ts';
 
 /** Release 0.14 stored an id only for one of an example's runs whose label had changed. */
 function withoutIdentity<Run extends PinnedRun>(run: Run): Run {
