@@ -22,13 +22,13 @@ interface Entry {
   staysOnPhone?: boolean;
 }
 
-/** Your system runs in the Playground, but belongs to Build, so the Playground's link returns to the other work. */
+/** While the Playground shows a document of Build, that section is marked, and the Playground's link returns to its own work. */
 function useEntries(current: SectionId): Entry[] {
-  const { other, latest } = useStore(placesStore);
-  const marked = current === 'playground' && latest === 'yourSystem' ? 'build' : current;
+  const { playground, latest } = useStore(placesStore);
+  const marked = current === 'playground' ? latest : current;
   return sections.map(({ id, label, home = id }) => ({
     label,
-    hash: id === 'playground' ? other : home,
+    hash: id === 'playground' ? playground : home,
     isCurrent: id === marked,
     staysOnPhone: id === 'build' || undefined,
   }));

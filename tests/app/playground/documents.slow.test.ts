@@ -1,4 +1,5 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { entries } from '../../../src/extras/index.ts';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { encodeFile } from '../../../src/document/links/savedFile.ts';
@@ -23,6 +24,8 @@ const { chooseModule, combineModule, removeModule, revealModule, showModule } = 
   '../../../src/app/playground/controls/store/choosing.ts'
 );
 const { modulesOf } = await import('../../../src/document/parameters.ts');
+const { extras } = await import('../../../src/app/extras.ts');
+Object.assign(extras, entries);
 const { UrlState } = await import('../../../src/app/playground/frame/store/urlState.ts');
 const { keepRun, showAlone } = await import('../../../src/app/playground/store/views.ts');
 const { listChoices } = await import('../../../src/app/playground/playback/schedule/store/choices.ts');

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { extras } from '../../../src/app/extras.ts';
 import { shortenCitation } from '../../../src/app/playground/slide/store/citation.ts';
 import { describeMethod, findLink } from '../../../src/app/playground/slide/store/footer.ts';
 import { chooseMoment } from '../../../src/app/playground/slide/store/still.ts';
@@ -7,7 +8,9 @@ import { toggleOption } from '../../../src/document/comparison.ts';
 import { findShipped } from '../../../src/document/links/exampleLink.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
+import { entries } from '../../../src/extras/index.ts';
 
+Object.assign(extras, entries);
 const catalog = describeCatalog();
 
 function open(link: string): PlaygroundDocument {

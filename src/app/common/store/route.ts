@@ -18,11 +18,11 @@ export const TOUR_HASH = '#lessons/when-and-why';
 
 export const routeStore = createStore<Route>(() => ({ hash: '', visit: 0 }));
 
-/** The links that return to Your system and to the Playground's other documents, and which of the two was open last. */
+/** The Playground shows the documents of two sections. The link that returns to each one's, and which was open last. */
 export const placesStore = createStore(() => ({
-  yourSystem: YOUR_SYSTEM_LINK,
-  other: 'playground',
-  latest: 'other' as 'yourSystem' | 'other',
+  build: YOUR_SYSTEM_LINK,
+  playground: 'playground',
+  latest: 'playground' as 'build' | 'playground',
 }));
 
 /** The fragment that was last read or written. The address changes before `hashchange` is dispatched. */
@@ -121,7 +121,7 @@ function readLocation(entry = currentEntry()): void {
   pending = null;
   knownHash = location.hash;
   if (sectionOf(hash) === 'playground') enter('replaceState', entry);
-  if (hash === YOUR_SYSTEM_LINK) placesStore.setState({ latest: 'yourSystem' });
+  if (hash === YOUR_SYSTEM_LINK) placesStore.setState({ latest: 'build' });
   routeStore.setState(({ visit }) => ({ hash, visit: visit + 1 }));
 }
 

@@ -39,7 +39,7 @@ function Start({ title, hash, picture, children }: StartProps): ReactNode {
 
 export function BuildPage(): ReactNode {
   usePageTitle('Build');
-  const { yourSystem } = useStore(placesStore);
+  const { build } = useStore(placesStore);
   const [isPasting, setPasting] = useState(false);
   return (
     <div className="build">
@@ -59,7 +59,7 @@ export function BuildPage(): ReactNode {
             Paste a Mermaid chart
           </button>
         </Start>
-        <Start title="How many agents should I run?" hash={yourSystem} picture="your-system">
+        <Start title="How many agents should I run?" hash={build} picture="your-system">
           Describe the steps and limits of your system, and see where agents would wait and what to fix first.
         </Start>
       </ul>

@@ -21,7 +21,7 @@ export interface WorkSummary {
   title: string;
   /** Tells apart items with the same title, such as by the name of an imported file. */
   detail?: string;
-  /** `minor` work, such as an example with moved sliders, is folded away in the list. `system` marks Your system. */
+  /** `minor` work, such as an example with moved sliders, is folded away in the list. `system` marks a table of steps. */
   tag?: 'minor' | 'system';
   /** The tag that minor work has once the user names it. */
   namedTag?: 'system';
