@@ -35,10 +35,10 @@ function run(command: string, options: readonly string[], cwd = file('tarball'))
   return stdout;
 }
 
-function install(project: string, spec: string): void {
+function install(project: string, ...options: string[]): void {
   mkdirSync(file(project));
   file(`${project}/package.json`, { name: 'thesis', version: '1.0.0', type: 'module' });
-  run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', spec], file(project));
+  run('npm', ['install', '--prefer-offline', '--no-audit', '--no-fund', ...options], file(project));
 }
 
 /** Both routes use one build script, and git first installs every development dependency. */
@@ -55,7 +55,7 @@ function installFromGit(): void {
   ];
   for (const options of [['init'], ['add', '.'], [...identity, 'commit', '-qm', 'Snapshot']])
     run('git', options, source);
-  install('git', `git+${pathToFileURL(source).href}`);
+  install('git', '--allow-git=root', `git+${pathToFileURL(source).href}`);
 }
 
 beforeAll(() => {
