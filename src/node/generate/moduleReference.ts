@@ -104,7 +104,7 @@ function listOnce(
   const shared = new Map<string, string[]>();
   for (const row of rows) {
     const earlier = listedBy.get(row.join());
-    if (earlier) shared.set(earlier, [...(shared.get(earlier) ?? []), row[0]]);
+    if (earlier) shared.getOrInsert(earlier, []).push(row[0]);
     else {
       listedBy.set(row.join(), module);
       own.push(row);

@@ -16,9 +16,7 @@ export function refineStudy(study: Study, { shares }: Plan, rows: readonly Row[]
   const [axis, ...others] = Object.entries(study.vary);
   if (!axis || others.length > 0) return null;
   const [path, values] = axis;
-  const rowsByCell = new Map<string, Row[]>();
-  for (const row of rows) rowsByCell.set(keyOf(row), [...(rowsByCell.get(keyOf(row)) ?? []), row]);
-  const points = [...rowsByCell.values()].map((cellRows) => pointOf(study, cellRows, shares));
+  const points = [...Map.groupBy(rows, keyOf).values()].map((cellRows) => pointOf(study, cellRows, shares));
   // A study does not say whether higher or lower is better, so both are refined.
   const borders = (['more', 'less'] as const).flatMap((better) => bordersOf(points, values, better));
   const withMidpoints = finer(values, borders);

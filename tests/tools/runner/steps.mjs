@@ -163,7 +163,12 @@ async function otherBrowser(name, { level, write }) {
 export const steps = {
   // Each further checker would work out the shared types again.
   types: (job) =>
-    runTool(job, 'typescript/bin/tsc', ['-p', '.', '--checkers', '1'], rareCollection).then(check),
+    runTool(
+      job,
+      'typescript/bin/tsc',
+      ['-b', '.', 'src/node/tools/browsers.json', '--checkers', '1'],
+      rareCollection,
+    ).then(check),
   // `npm run format` fixes these errors.
   format: (job) => runTool(job, '@biomejs/biome/bin/biome', ['format', ...checkedPaths]).then(check),
   lint(job) {

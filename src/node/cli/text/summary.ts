@@ -103,11 +103,10 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
 
 /** How the runs ended, such as "converged 18, cut short 2". */
 function countEnds(rows: readonly Row[]): string {
-  const counts = new Map<string, number>();
-  for (const { ended } of rows) counts.set(ended, (counts.get(ended) ?? 0) + 1);
-  return counts.size === 1
+  const byEnd = Map.groupBy(rows, ({ ended }) => ended);
+  return byEnd.size === 1
     ? describeEnd(rows[0].ended)
-    : [...counts].map(([ended, count]) => `${describeEnd(ended)} ${count}`).join(', ');
+    : [...byEnd].map(([ended, { length }]) => `${describeEnd(ended)} ${length}`).join(', ');
 }
 
 /** Where the result changes, if exactly one parameter is varied. */

@@ -26,50 +26,48 @@ const HEAD_SIZE = 1 << 16;
 /** A CR at the very end of a chunk is left for the next one, because it may be half of a CRLF. */
 const LINE_END = /\r\n|\n|\r(?!$)/;
 
+/** Opens a file that `using` closes. */
+export function openFile(path: string, flags: string): Disposable & { fd: number } {
+  const fd = openSync(path, flags);
+  return { fd, [Symbol.dispose]: () => closeSync(fd) };
+}
+
 /** Streams the decoded lines of a file of any size. */
 export function* readLines(path: string): Generator<Line, void> {
-  const file = openSync(path, 'r');
-  try {
-    const buffer = Buffer.allocUnsafe(CHUNK_SIZE);
-    const readChunk = (): Uint8Array => buffer.subarray(0, readSync(file, buffer, 0, CHUNK_SIZE, null));
-    let chunk = readChunk();
-    const decode = createDecoder(chunk);
-    // The start of a line whose end has not been read yet.
-    let rest = '';
-    let endsWithReturn = false;
-    let number = 0;
-    for (; chunk.length > 0; chunk = readChunk()) {
-      const decoded = withContext(path, () => decode(chunk));
-      // Scanning a long line again for every chunk would take quadratic time.
-      if (!/[\r\n]/.test(decoded) && !endsWithReturn) {
-        rest += decoded;
-        if (rest.length <= MAX_FILE_BYTES) continue;
-        throw new RangeError(
-          `${path}, line ${number + 1}: too long; expected at most ${MAX_FILE_BYTES / 1e6} MB`,
-        );
-      }
-      endsWithReturn = decoded.endsWith('\r');
-
-      const lines = (rest + decoded).split(LINE_END);
-      rest = lines.pop() ?? '';
-      for (const text of lines) yield { text, number: ++number, isTerminated: true };
+  using file = openFile(path, 'r');
+  const buffer = Buffer.allocUnsafe(CHUNK_SIZE);
+  const readChunk = (): Uint8Array => buffer.subarray(0, readSync(file.fd, buffer, 0, CHUNK_SIZE, null));
+  let chunk = readChunk();
+  const decode = createDecoder(chunk);
+  // The start of a line whose end has not been read yet.
+  let rest = '';
+  let endsWithReturn = false;
+  let number = 0;
+  for (; chunk.length > 0; chunk = readChunk()) {
+    const decoded = withContext(path, () => decode(chunk));
+    // Scanning a long line again for every chunk would take quadratic time.
+    if (!/[\r\n]/.test(decoded) && !endsWithReturn) {
+      rest += decoded;
+      if (rest.length <= MAX_FILE_BYTES) continue;
+      throw new RangeError(
+        `${path}, line ${number + 1}: too long; expected at most ${MAX_FILE_BYTES / 1e6} MB`,
+      );
     }
-    if (rest !== '')
-      yield { text: rest.replace('\r', ''), number: number + 1, isTerminated: rest.endsWith('\r') };
-  } finally {
-    closeSync(file);
+    endsWithReturn = decoded.endsWith('\r');
+
+    const lines = (rest + decoded).split(LINE_END);
+    rest = lines.pop() ?? '';
+    for (const text of lines) yield { text, number: ++number, isTerminated: true };
   }
+  if (rest !== '')
+    yield { text: rest.replace('\r', ''), number: number + 1, isTerminated: rest.endsWith('\r') };
 }
 
 /** The start of a file, decoded. */
 export function readHead(path: string): string {
-  const file = openSync(path, 'r');
-  try {
-    const buffer = Buffer.allocUnsafe(HEAD_SIZE);
-    return previewText(buffer.subarray(0, readSync(file, buffer, 0, HEAD_SIZE, 0)));
-  } finally {
-    closeSync(file);
-  }
+  using file = openFile(path, 'r');
+  const buffer = Buffer.allocUnsafe(HEAD_SIZE);
+  return previewText(buffer.subarray(0, readSync(file.fd, buffer, 0, HEAD_SIZE, 0)));
 }
 
 /** Encodes lines in chunks of about a megabyte. */

@@ -2,23 +2,19 @@ import { closeSync, existsSync, fstatSync, ftruncateSync, openSync, readSync, tr
 import type { Row } from '../../../analysis/studies/study.ts';
 import { createRowFormatter, formatHeader, formatOf } from './format.ts';
 import type { Header } from './header.ts';
-import { encodeLines, replaceFile, writeLines } from './lines.ts';
+import { encodeLines, openFile, replaceFile, writeLines } from './lines.ts';
 
 /** The length of the lines in bytes if the file starts with exactly these lines, otherwise null. */
 function matchPrefix(path: string, lines: readonly string[]): number | null {
   if (!existsSync(path)) return null;
-  const file = openSync(path, 'r');
-  try {
-    let length = 0;
-    for (const expected of encodeLines(lines)) {
-      const actual = Buffer.alloc(expected.length);
-      length += readSync(file, actual, 0, actual.length, length);
-      if (!actual.equals(expected)) return null;
-    }
-    return length;
-  } finally {
-    closeSync(file);
+  using file = openFile(path, 'r');
+  let length = 0;
+  for (const expected of encodeLines(lines)) {
+    const actual = Buffer.alloc(expected.length);
+    length += readSync(file.fd, actual, 0, actual.length, length);
+    if (!actual.equals(expected)) return null;
   }
+  return length;
 }
 
 /** Appends runs to a results table. A crash or a failed write never damages earlier rows. */
