@@ -4,6 +4,7 @@ import { profileOf } from '../engine/contract/profile.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { designsOf } from './designs.ts';
 import { scenarioDifferences } from './differences.ts';
+import { exampleOf } from './links/exampleLink.ts';
 import type { Catalog } from './parameters.ts';
 import { chartsOf, hasChart } from './presentation.ts';
 
@@ -19,29 +20,22 @@ function isOversized(catalog: Catalog, scenario: Scenario): boolean {
 
 /**
  * Once a change of module has ended the example that was `opened`, drops those of its designs that no longer compare
- * with the current run: they lack its first chart, have the same settings, are too large for the new protocol, or
- * organize work that a team has taken over. The user's own runs stay, even if linked.
+ * with the current run: they lack its first chart, have the same settings or are too large for the new protocol.
+ * The user's own runs stay, even if linked.
  */
 export function withoutIdleDesigns(
   catalog: Catalog,
   opened: PlaygroundDocument,
   document: PlaygroundDocument,
 ): PlaygroundDocument {
-  if (document.example !== undefined) return document;
+  if (exampleOf(document)) return document;
   const [chart] = chartsOf(catalog, document);
   const others = designsOf(opened).slice(1);
   const isDesign = ({ linked, design }: PinnedRun): boolean =>
     linked === true && others.some((one) => one.design === design);
-  const isTakenOver = !opened.scenario.architecture && document.scenario.architecture !== undefined;
   const compares = ({ scenario, chartAliases }: PinnedRun): boolean =>
-    !isTakenOver &&
     (scenario.agents <= document.scenario.agents || !isOversized(catalog, scenario)) &&
     hasChart(catalog, scenario, chartAliases?.[chart] ?? chart) &&
     scenarioDifferences(catalog, scenario, document.scenario).length > 0;
-  const hasOldName = isTakenOver && others.length > 0 && document.label === opened.label;
-  return {
-    ...document,
-    ...(hasOldName && { label: undefined }),
-    pinned: document.pinned.filter((run) => !isDesign(run) || compares(run)),
-  };
+  return { ...document, pinned: document.pinned.filter((run) => !isDesign(run) || compares(run)) };
 }

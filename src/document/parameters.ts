@@ -76,9 +76,6 @@ export const isSameValue = (a: unknown, b: unknown): boolean =>
 /** The path of the module that has a parameter or metric: "faults.0" for "faults.0.many". */
 export const ownerOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('.')));
 
-export const sortedModules = ({ parts }: FamilyDescription): PartDescription[] =>
-  parts.toSorted((a, b) => a.label.localeCompare(b.label, 'en'));
-
 /** A parameter with a `shareLabel` is a count from 1 on. Below 1 it is a share, which is shown in percent. */
 export const isShare = (param: Param, value: unknown): boolean =>
   param.kind === 'number' &&

@@ -57,7 +57,7 @@ export function asGivenStart(document: PlaygroundDocument, keepsSelected = false
 }
 
 /** Whether the results before and after a change compare. The page forgets a program once it has been edited. */
-function keepsMeasure(catalog: Catalog, before: Scenario, after: Scenario): boolean {
+export function keepsMeasure(catalog: Catalog, before: Scenario, after: Scenario): boolean {
   const [old, current] = [before, after].map((scenario) => [
     scenario.environment.id,
     mainFamilyOf(scenario),

@@ -1,7 +1,10 @@
 /** Opens modules' demos as the page does, without a browser. */
 import { readAgentLines } from '../../src/app/playground/charts/store/agentLines.ts';
+import { demoDocument } from '../../src/app/playground/controls/store/demos.ts';
+import { initialState, type PlaygroundState } from '../../src/app/playground/store/state.ts';
+import type { DemoFamily } from '../../src/engine/contract/demo.ts';
 import { curveOf } from '../../src/findings/runs/lines.ts';
-import { agentChartId, chartsOf } from '../../src/document/presentation.ts';
+import { agentChartId, blankDocument, chartsOf } from '../../src/document/presentation.ts';
 import { RunData } from '../../src/app/session/runData.ts';
 import { hasTimeAxis } from '../../src/app/views/environment/draw/availability.ts';
 import { NO_CHANNEL, nodeChannels } from '../../src/app/views/drawing/draw/channels.ts';
@@ -12,7 +15,16 @@ import { readScenes } from '../../src/engine/session/scenes.ts';
 import { catalog, startRecorder, timesOf } from '../../src/node/generate/demos.ts';
 
 export * from '../../src/node/generate/demos.ts';
-export * from '../../src/node/generate/screenshots/choosing.ts';
+
+export const demoOf = (family: DemoFamily, id: string): PlaygroundDocument =>
+  demoDocument(catalog, family, id);
+
+export const stateOf = (document: PlaygroundDocument = blankDocument): PlaygroundState => ({
+  ...initialState,
+  catalog,
+  document,
+  opened: document,
+});
 
 /** A line with fewer points does not look like one. */
 const MIN_POINTS = 3;

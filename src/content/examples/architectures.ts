@@ -68,6 +68,7 @@ export const architectureExamples: Example[] = defineExamples([
     question: 'What do microservices cost in latency?',
     description:
       'Both designs have the same machines and load. Each service adds a network call and a queue.',
+    asksAbout: 'architecture',
     summary:
       'On the same six machines and load balancer, microservices pay for network calls and a queue per service with higher latency.',
     answer: {

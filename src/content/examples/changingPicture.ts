@@ -57,6 +57,7 @@ export const changingPictureExamples = defineExamples([
     question: 'Can a group follow a picture that changes?',
     description:
       'Each agent shows its guess at the whole picture, from the pixels that it sees. Nobody is told when it changes.',
+    describes: ['environment'],
     summary:
       'Neighbours who share their guesses catch up with each change, unless the next one comes too soon.',
     answer: {

@@ -89,6 +89,7 @@ export const commonsExamples = defineExamples([
     question: 'Do more boats catch more fish?',
     description:
       'Each boat learns whether fishing pays. Alone it catches a tonne a day. Every other boat lowers that.',
+    describes: ['environment'],
     summary:
       'Selfish boats go out until fishing hardly pays. A fee equal to the harm that each does keeps the catch at its best.',
     answer: {

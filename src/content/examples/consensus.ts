@@ -110,6 +110,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Duelling proposers in Paxos',
     question: 'Can Paxos keep voting and never decide?',
     description: 'A proposer that times out starts a new ballot, which cancels the last one.',
+    asksAbout: 'protocol',
     summary:
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
     answer: {

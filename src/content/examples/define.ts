@@ -58,7 +58,8 @@ function defineExample(spec: ExampleSpec): Example {
     title,
     question,
     description,
-    describesTopology,
+    asksAbout,
+    describes,
     summary,
     keywords,
     ...behaviour
@@ -96,7 +97,7 @@ function defineExample(spec: ExampleSpec): Example {
     : view;
   const viewWithCurve = { ...opening, scaling: { tile: true, ...view.scaling } };
   return {
-    ...{ id, listing, source, title, question, description, describesTopology, summary, keywords },
+    ...{ id, listing, source, title, question, description, asksAbout, describes, summary, keywords },
     ...{ answer, suggestion, action, nameRun, cause, hasRealAlternatives, yardstick, caveat },
     document: {
       example: id,

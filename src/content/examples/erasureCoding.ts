@@ -73,7 +73,7 @@ export const erasureCodingExamples: Example[] = defineExamples([
     question: 'Can a message survive lost packets?',
     description:
       'A message of several packets travels down a tree. Packets are lost independently, and neither design resends.',
-    describesTopology: true,
+    describes: ['topology', 'protocol'],
     summary:
       'A Reed–Solomon code adds spare packets that can replace any lost ones, at the price of more data.',
     answer: {

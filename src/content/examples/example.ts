@@ -2,6 +2,7 @@ import type { Preset } from '../schema/display.ts';
 import type { PlaygroundDocument } from '../schema/document.ts';
 import type { FlowNote } from '../../engine/contract/flowPicture.ts';
 import type { Value } from '../../engine/contract/params.ts';
+import type { SingleFamily } from '../../engine/contract/scenario.ts';
 import type { ReadSetting } from '../schema/setting.ts';
 import type { ExampleAnswer } from './answer.ts';
 
@@ -65,8 +66,10 @@ export interface Example {
   question: string;
   /** Sets the scene in plain words. It claims no result, so it still holds after a parameter has changed. */
   description: string;
-  /** The description is about the example's topology, so another topology's summary replaces it. */
-  describesTopology?: boolean;
+  /** The family of the module that the question names. With another module there, the modules name the page. */
+  asksAbout?: SingleFamily;
+  /** The families that the description is about, so that another module's summary replaces it. Default: the main one. */
+  describes?: readonly SingleFamily[];
   /** The finding with the settings as they ship, for the gallery. */
   summary: string;
   /** Answers `question` at the user's settings. */

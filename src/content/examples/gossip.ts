@@ -66,7 +66,7 @@ export const gossipExamples: Example[] = defineExamples([
     question: 'How fast does a rumour cross a network with hubs?',
     description:
       'Every round, each agent that knows the rumour tells neighbours at random. Hubs have many neighbours.',
-    describesTopology: true,
+    describes: ['topology', 'protocol'],
     summary:
       'Every round, each informed agent tells one random neighbour. Hubs have many neighbours, so they hear first.',
     answer: { word: wordHubs },
@@ -105,6 +105,7 @@ export const gossipExamples: Example[] = defineExamples([
     question: 'How much longer does gossip take in a crowd?',
     description:
       'Every round, each agent that knows the rumour tells random neighbours. The groups differ only in size.',
+    asksAbout: 'protocol',
     summary: 'The number of rounds that gossip needs grows only with the logarithm of the number of agents.',
     answer: {
       isUnordered: true,
@@ -236,6 +237,7 @@ export const gossipExamples: Example[] = defineExamples([
     question: 'Can a flood stop wasting bytes on duplicates?',
     description:
       'Plumtree drops each link that brings a duplicate, which leaves a tree. Flooding keeps using every link.',
+    asksAbout: 'protocol',
     summary:
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
     answer: { word: wordPruning },

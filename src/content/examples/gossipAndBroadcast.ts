@@ -68,6 +68,7 @@ export const gossipAndBroadcastExamples = defineExamples([
     question: 'Is gossip faster than broadcast?',
     description:
       'One agent tells everyone, or all who know keep telling random peers. Each sends its 1 kB messages at a limited rate.',
+    asksAbout: 'protocol',
     summary:
       'Yes, if one sender is too slow: gossip reaches 1,000 agents in under 2 s instead of 50 s, for over ten times the messages.',
     answer: {

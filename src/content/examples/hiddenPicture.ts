@@ -80,6 +80,7 @@ export const [hiddenPicture] = defineExamples([
     title: 'The hidden picture',
     question: 'Can they find the hidden picture?',
     description: 'Like AI agents that split a task, each sees only a part, and must guess the whole.',
+    describes: ['environment'],
     summary: 'A group learns a picture that no member could. Break it in four ways, and repair it.',
     answer: answerHiddenPicture(obstacles),
     cause: (run) => noteSharing(run, obstacles),

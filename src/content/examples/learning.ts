@@ -101,6 +101,7 @@ export const learningExamples: Example[] = defineExamples([
     question: 'Which learner finds the best joint move?',
     description:
       'Each pair picks a game. The safe one pays 7. The risky one pays 8 if both commit, but 1 if only one does.',
+    describes: ['environment'],
     summary:
       'From random play, QMIX learns the coordinated 8; VDN and independent Q-learning settle for a safe 7.',
     answer: {
@@ -157,6 +158,7 @@ export const learningExamples: Example[] = defineExamples([
     question: 'Does uneven data slow federated learning?',
     description:
       'One agent, the server, averages the models that the rest train. The groups differ in how uneven their data is.',
+    asksAbout: 'learner',
     summary:
       'FedAvg trains one classifier across clients, and learns more slowly if each holds only a few classes.',
     answer: {

@@ -249,6 +249,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     question: 'Do hunters gain from sharing what they see?',
     description:
       'One agent is the prey, and the rest hunt it. In one group, a hunter that sees the prey tells the others.',
+    describes: ['environment'],
     summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
     answer: {
       source: 'point',

@@ -47,6 +47,7 @@ export const moreFailuresExamples: Example[] = defineExamples([
     question: 'Do failures become likelier with size?',
     description:
       'Agents have one second to agree on a request. Each crashes at random, and takes a random time to restart.',
+    describes: ['environment'],
     summary: 'Yes, if all are needed: the more agents, the more often one is down. A majority carries on.',
     answer: {
       word: wordQuorums,

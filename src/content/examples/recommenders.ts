@@ -50,6 +50,7 @@ export const recommenderExamples = defineExamples([
     title: 'Recommenders that share clicks',
     question: 'Should recommenders pool their clicks?',
     description: 'Each dot recommends TV shows to its own audience. Shared clicks count as much as its own.',
+    describes: ['environment'],
     summary: 'Shared clicks find the favourite show sooner if tastes are alike, and mislead if they differ.',
     answer: { word: wordSharing, why: explainSharing, metrics: [CLICKS_LOST] },
     suggestion: 'raise Difference in tastes to 0.3.',

@@ -77,7 +77,7 @@ export const selfHealingExamples: Example[] = defineExamples([
     title: 'A network that heals itself',
     question: 'Can a network survive the loss of its hubs?',
     description: 'An attack removes the hubs. Survivors know who was nearby, and can still call them.',
-    describesTopology: true,
+    describes: ['topology', 'protocol'],
     summary:
       'An attack on the hubs shatters a scale-free graph, unless the survivors can find each other and form new links.',
     answer: {

@@ -53,6 +53,7 @@ export const sharedLearningExamples = defineExamples([
     question: 'Does sharing speed up learning?',
     description:
       'All agents try the same five options, and one group shares its results. Noise makes a single try lucky or unlucky.',
+    describes: ['environment'],
     summary:
       'Agents that pool their tries in a multi-armed bandit are seldom misled by luck. Without noise, this learner gains nothing.',
     answer: {

@@ -67,6 +67,7 @@ export const sharedQLearningExamples = defineExamples([
     question: 'Do agents learn a maze faster together?',
     description:
       'Each agent explores its own copy of a maze. One group shares its trips. Unless steps cost, only the goal pays.',
+    describes: ['environment'],
     summary:
       'One agent’s lucky find teaches the rest. From blank values, sixteen that share their trips learn about ten times sooner.',
     answer: {

@@ -52,7 +52,7 @@ export const smallWorldExamples = defineExamples([
     question: 'Do a few shortcuts speed up a rumour?',
     description:
       'A rumour goes round two rings. In one, a link can be a shortcut to a random agent. All links are assumed equally fast.',
-    describesTopology: true,
+    describes: ['topology', 'protocol'],
     summary: 'Rewiring a few links of a ring lets a rumour reach everyone much sooner.',
     answer: {
       word: wordShortcuts,

@@ -74,6 +74,7 @@ export const teamRewardExamples = defineExamples([
     question: 'Can a large team learn from one score?',
     description:
       'Each agent tries four options, of which one pays. One team hears only its mean score. In the other, each hears its own.',
+    describes: ['environment'],
     summary:
       'Yes, but twice the team takes twice as long, as no agent can tell whether its own choice helped.',
     answer: { word: wordCredit, why: explainCredit, metrics: [MISSED] },

@@ -24,7 +24,8 @@ import { withModelsOf } from '../../input/workflow/nodeKinds.ts';
 import { CHART_FORMAT } from '../../input/workflow/normalize.ts';
 import { withOwnValuesOnly } from '../../input/workflow/ownValues.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
-import { spreadsUpdates } from './compatibility.ts';
+import { disseminates } from '../../document/fit.ts';
+import { findInCatalog } from '../../engine/catalog.ts';
 
 export interface ImportedScenario {
   scenario: Scenario;
@@ -94,7 +95,8 @@ export async function openFile(
   if (isWorkflow)
     imported.report.warnings.push('To read it as a network of agents, choose Graph in the import options.');
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
-  const isGossip = current.environment.id === 'facts' && spreadsUpdates(current.protocol.id);
+  const isGossip =
+    current.environment.id === 'facts' && disseminates(findInCatalog('protocol', current.protocol.id));
   const isDroppedGraph = imported.kind === 'graph' && kindOfPath(path) !== 'graph';
   const startsAfresh =
     (isDroppedGraph && !isGossip) || (imported.kind === 'workflow' && isExampleWorkflow(current));

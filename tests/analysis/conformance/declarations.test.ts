@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { demoChecks } from './demoChecks.ts';
 import { descriptionChecks } from '../../../src/analysis/conformance/descriptions.ts';
-import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
+import { moduleOf } from '../../helpers/modules.ts';
 
 const swim = moduleOf('protocol', 'swim');
 const demo = swim.demo ?? expect.unreachable();

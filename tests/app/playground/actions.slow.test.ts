@@ -3,7 +3,7 @@ import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { noticeStore } from '../../../src/app/common/store/notices.ts';
 import { attemptOf } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, changesOf } from '../../../src/app/lessons/store/changes.ts';
-import { combineModule, showModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { chooseModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
@@ -158,15 +158,15 @@ describe('a drawing', () => {
   const map = '....#..#G/..#.#..#./S.#....#./..#....../.....#.../.........';
   const drawn = { scenario: { environment: { board: 'own', map } }, commands: [] };
 
-  it.each([showModule, combineModule])('is a setting for another learner: %o', async (choose) => {
+  it('is a setting for another learner', async () => {
     const controller = await openExample('q-learning', 20);
     await controller.send(walls);
     const before = controller.state.document;
-    await choose(controller, 'learner', 'sarsa');
+    await chooseModule(controller, 'learner', 'sarsa');
     expect(controller.state.document).toMatchObject(drawn);
     expect(controller.state.report?.lines.join() ?? '').not.toContain('no longer');
     await controller.reset();
-    await choose(controller, 'learner', 'expected-sarsa');
+    await chooseModule(controller, 'learner', 'expected-sarsa');
     expect(controller.state.document).toMatchObject(drawn);
     expect((await reopen(controller)).state.document).toMatchObject(drawn);
 
@@ -247,7 +247,7 @@ describe('a drawing', () => {
     keepRun(controller);
     await controller.send(walls);
     keepRun(controller);
-    await combineModule(controller, 'learner', 'sarsa');
+    await chooseModule(controller, 'learner', 'sarsa');
     expect(controller.state.document).toMatchObject({
       ...drawn,
       pinned: [{ scenario, commands: [] }, drawn],
@@ -302,10 +302,10 @@ describe('a drawing', () => {
     expect(controller.state.document).toMatchObject({ scenario: { environment: { drawing } }, commands: [] });
   });
 
-  it.each([showModule, combineModule])('of a picture can go on with another learner: %o', async (choose) => {
+  it('of a picture can go on with another learner', async () => {
     const controller = await openExample('hidden-picture', 1);
     await controller.apply({ set: { 'environment.drawing': drawing } });
-    await choose(controller, 'learner', 'gossip-learning');
+    await chooseModule(controller, 'learner', 'gossip-learning');
     for (const one of [controller, await reopen(controller)]) {
       expect(one.state.document).toMatchObject({
         scenario: { learner: { id: 'gossip-learning' }, environment: { drawing } },
@@ -380,10 +380,10 @@ describe('the reader of a link', () => {
 });
 
 describe('learners that share', () => {
-  it.each([showModule, combineModule])('go on sharing the same: %o', async (choose) => {
+  it('go on sharing the same', async () => {
     const controller = await openExample('shared-q-learning');
     keepRun(controller);
-    await choose(controller, 'learner', 'sarsa');
+    await chooseModule(controller, 'learner', 'sarsa');
     const { document, report } = controller.state;
     expect(document.scenario.learner).toMatchObject({ id: 'sarsa', shares: 'episode', alpha: 0.5 });
     expect(document.pinned.at(-1)?.scenario.learner).toMatchObject({ id: 'q-learning', shares: 'episode' });
@@ -392,7 +392,7 @@ describe('learners that share', () => {
 
   it('start to share by a setting where the old module shared by itself', async () => {
     const controller = await openExample('shared-learning');
-    await combineModule(controller, 'learner', 'epsilon-greedy');
+    await chooseModule(controller, 'learner', 'epsilon-greedy');
     await controller.clock.seek(5);
     expect(controller.state.report?.lines).toEqual(['Adjusted to fit your choice. Sharing = Transitions.']);
     expect(dataOf(controller).metricAt('world.sent', 5)).toBeGreaterThan(0);
@@ -400,7 +400,7 @@ describe('learners that share', () => {
 
   it('get a notice if the new module cannot share', async () => {
     const controller = await openExample('shared-learning');
-    await combineModule(controller, 'learner', 'reinforce');
+    await chooseModule(controller, 'learner', 'reinforce');
     expect(controller.state.report?.lines).toContain(
       'This learner cannot share, so each agent now learns alone.',
     );
@@ -410,7 +410,7 @@ describe('learners that share', () => {
 it('names a design that another module leaves with nothing to compare', async () => {
   const controller = await openExample('plumtree');
   const { catalog, document } = controller.state;
-  await combineModule(controller, 'protocol', 'flooding');
+  await chooseModule(controller, 'protocol', 'flooding');
   expect(controller.state.document.pinned).toEqual([]);
   expect(controller.state.report?.lines.join()).toContain(
     `“${runLabels(catalog, document)[1]}” can no longer`,
@@ -419,7 +419,7 @@ it('names a design that another module leaves with nothing to compare', async ()
 
 it('refuses a tick in Compare that has waited for another module, which lacks its setting', async () => {
   const controller = await openExample('quorums');
-  void combineModule(controller, 'protocol', 'crdt');
+  void chooseModule(controller, 'protocol', 'crdt');
   await expect(toggleRow(controller, { path: 'protocol.ask' }, 'all')).rejects.toThrow('no longer has');
   expect(controller.state.document.comparison).toBeUndefined();
 });

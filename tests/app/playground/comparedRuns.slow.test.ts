@@ -1,7 +1,7 @@
 /** What a visitor does with compared runs after the first click, on the real controller and engine. */
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { withRunIds } from '../../../src/document/links/migrations/runIds.ts';
-import { chooseModule, chooseOwnModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { chooseModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import { closingCommand } from '../../../src/app/playground/playback/schedule/store/items.ts';
 import { runPoint } from '../../../src/app/playground/scaling/runPoint.ts';
@@ -109,7 +109,7 @@ describe('a run that is shown alone', () => {
       roles: ['design', 'present', 'kept'],
     });
     expect(startOf(catalog, document).protocol.id).toBe('gossip');
-    await chooseOwnModule(controller, 1, 'protocol', 'flooding');
+    await chooseModule(controller, 'protocol', 'flooding', 1);
     await goBackTo(controller, 2);
     await settle();
     const protocols = runsOf(controller.state.document).map(({ scenario }) => scenario.protocol.id);
@@ -364,7 +364,7 @@ describe('an edited design', () => {
 
   it('takes another module by itself, and still follows the shared sliders', async () => {
     const { controller, readAll, move } = await openExample('gossip');
-    await chooseOwnModule(controller, 1, 'protocol', 'plumtree');
+    await chooseModule(controller, 'protocol', 'plumtree', 1);
     await move('agents', 32);
     expect([readAll('protocol.id'), readAll('agents')]).toEqual([
       ['gossip', 'plumtree'],

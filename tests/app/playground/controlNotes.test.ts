@@ -1,9 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import {
-  describeDisabled,
-  describeFirstChoice,
-  describeReplaced,
-} from '../../../src/app/playground/controls/store/consequences.ts';
 import { withoutIdleOptions } from '../../../src/app/playground/controls/store/idleOption.ts';
 import {
   COLUMN_END,
@@ -15,42 +10,10 @@ import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import { listWarnings } from '../../../src/engine/kernel/warnings.ts';
 import { rlParams } from '../../../src/engine/modules/learners/shared/params.ts';
 import { openWorld } from '../../../src/engine/open.ts';
-import { modulesOf } from '../../../src/document/parameters.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
-import { afterChoosing, catalog, stateOf } from '../../helpers/demos.ts';
+import { catalog } from '../../helpers/demos.ts';
 
 const blank = blankDocument.scenario;
-
-describe('a module’s entry in a menu', () => {
-  it('names what its demo replaces, and not what stays', async () => {
-    const team = await afterChoosing(stateOf(), 'architecture', 'decentralized');
-    const scenario = {
-      ...team.document.scenario,
-      faults: [{ id: 'byzantine' }, { id: 'crash' }],
-      remedies: [{ id: 'quarantine' }],
-    };
-    const built = { ...team, document: { ...team.document, scenario } };
-    const note = describeReplaced(built, 'learner', 'q-learning');
-    for (const name of ['Decentralized', 'LLM team tasks', 'Byzantine agents', 'Trust'])
-      expect(note).toContain(name);
-    const { document } = await afterChoosing(built, 'learner', 'q-learning');
-    expect(document.scenario.faults).toMatchObject([{ id: 'crash' }]);
-    for (const { description } of modulesOf(catalog, document.scenario))
-      expect(note).not.toContain(description.label);
-  });
-
-  it('names a fault that it would leave without effect', async () => {
-    const { document } = await afterChoosing(stateOf(), 'learner', 'coop-ucb');
-    const scenario = { ...document.scenario, faults: [{ id: 'loss' }, { id: 'crash' }] };
-    expect(describeDisabled(catalog, scenario, 'learner', 'ucb1')).toBe('Disables Packet loss bursts.');
-    expect(describeDisabled(catalog, scenario, 'topology', 'star')).toBe('');
-  });
-
-  it('says that a team uses no protocol', () => {
-    expect(describeFirstChoice(catalog, blank, 'architecture', 'decentralized')).toContain('no protocol');
-    expect(describeFirstChoice(catalog, blank, 'learner', 'q-learning')).toBe('Starts from its demo.');
-  });
-});
 
 it('offers to share observations only where there are some', () => {
   const menuIn = (id: string, value: string) =>

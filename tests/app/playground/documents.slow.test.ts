@@ -20,9 +20,8 @@ const { openFile, setText } = await import('../../../src/app/playground/files/st
 const { goBackTo, removeRun, renameRun, sendToRun } = await import(
   '../../../src/app/playground/store/pinning.ts'
 );
-const { chooseModule, combineModule, removeModule, revealModule, showModule } = await import(
-  '../../../src/app/playground/controls/store/choosing.ts'
-);
+const { chooseModule, removeModule } = await import('../../../src/app/playground/controls/store/choosing.ts');
+const { revealModule } = await import('../../../src/app/playground/controls/store/revealing.ts');
 const { modulesOf } = await import('../../../src/document/parameters.ts');
 const { extras } = await import('../../../src/app/extras.ts');
 Object.assign(extras, entries);
@@ -117,7 +116,7 @@ describe('the address', () => {
         time: 0,
       });
       await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
-      await showModule(controller, 'learner', 'sarsa');
+      await chooseModule(controller, 'learner', 'sarsa');
       await controller.setParameter('seed', 5);
       await revealModule(controller, 'learner.q-learning', null);
       await rest();
@@ -545,22 +544,19 @@ describe('a module', () => {
     expect(controller.state.document.scenario.remedies).toMatchObject([{ id: 'shed' }, { id: 'breaker' }]);
   });
 
-  it.each([showModule, combineModule])(
-    'that learns joins the maze in which the user has drawn: %o',
-    async (choose) => {
-      const maze = findShipped('playground?example=q-learning') ?? expect.unreachable();
-      await controller.open(maze, { time: 0 });
-      await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
-      await choose(controller, 'learner', 'sarsa');
-      const { scenario, commands } = controller.state.document;
-      const map = expect.stringMatching(/^\.{4}#..#G\/..#.#/);
-      expect(scenario.environment).toEqual({ ...maze.scenario.environment, map });
-      expect([scenario.learner?.id, commands]).toEqual(['sarsa', []]);
-    },
-  );
+  it('that learns joins the maze in which the user has drawn', async () => {
+    const maze = findShipped('playground?example=q-learning') ?? expect.unreachable();
+    await controller.open(maze, { time: 0 });
+    await controller.apply({ actions: [{ do: 'place', cells: [4, 13], value: 'wall' }] });
+    await chooseModule(controller, 'learner', 'sarsa');
+    const { scenario, commands } = controller.state.document;
+    const map = expect.stringMatching(/^\.{4}#..#G\/..#.#/);
+    expect(scenario.environment).toEqual({ ...maze.scenario.environment, map });
+    expect([scenario.learner?.id, commands]).toEqual(['sarsa', []]);
+  });
 
   it('that fits leaves the rest of the system as it is', async () => {
-    await combineModule(controller, 'protocol', 'flooding');
+    await chooseModule(controller, 'protocol', 'flooding');
     expect(controller.state).toMatchObject({
       document: { scenario: { ...gossip, protocol: { id: 'flooding' } } },
       report: null,

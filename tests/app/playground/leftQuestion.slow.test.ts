@@ -5,9 +5,10 @@ import type { Question } from '../../../src/content/questions/question.ts';
 import { translateQuestion } from '../../../src/document/links/translateQuestion.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
+import { exercisesProtocol } from '../../../src/engine/contract/profile.ts';
 import { hasCurve } from '../../../src/findings/points/setup.ts';
 import { setUpScaling } from '../../../src/findings/points/planning.ts';
-import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { stubBrowser } from '../fakeBrowser.ts';
 
@@ -20,9 +21,10 @@ const open = ({ id }: Pick<Question, 'id'>) => translateQuestion(id).document;
 it.each(questions)('$id keeps its curve with another module', async (question) => {
   const document = open(question);
   const { path } = question.axis;
-  const scenario = document.scenario.population
-    ? swapModule(document.scenario, 'topology', 'star')
-    : swapModule(document.scenario, 'population', 'specialists');
+  const scenario =
+    (document.scenario.population ?? exercisesProtocol(document.scenario))
+      ? chooseModule(document.scenario, 'topology', 'star', 30)
+      : chooseModule(document.scenario, 'population', 'specialists', 30);
   const setup = await setUpScaling(scenarioService, catalog, reviseDocument(catalog, document, scenario), 10);
   expect([hasCurve(setup), setup.axis.path, setup.measure.id]).toEqual([
     true,

@@ -2,7 +2,7 @@
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { attemptOf } from '../../../src/app/lessons/store/challenge.ts';
 import { applyChanges, changesOf } from '../../../src/app/lessons/store/changes.ts';
-import { combineModule, removeModule } from '../../../src/app/playground/controls/store/choosing.ts';
+import { chooseModule, removeModule } from '../../../src/app/playground/controls/store/choosing.ts';
 import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { listModifications } from '../../../src/app/playground/frame/store/restore.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
@@ -45,7 +45,7 @@ it.each([
   ['faults', 'slow'],
 ] as const)('All parameters gives the design the %s %s, and keeps its page', async (family, id) => {
   const controller = await openDesign();
-  await combineModule(controller, family, id);
+  await chooseModule(controller, family, id);
   expect([controller.state.document.scenario[family]].flat()).toContainEqual(expect.objectContaining({ id }));
   expectWhole(controller);
 });

@@ -12,7 +12,7 @@ import { openWorld } from '../../../src/engine/open.ts';
 import { blankDocument, chartsOf } from '../../../src/document/presentation.ts';
 import { withoutIdleDesigns } from '../../../src/document/idleDesigns.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
-import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 import { catalog, findExample } from './tweaks.ts';
 
 const start = findExample('hidden-picture').document;
@@ -42,7 +42,7 @@ describe('a track', () => {
   });
 
   it('with a sign lies evenly around zero', () => {
-    const moved = swapModule(start.scenario, 'environment', 'quadratics');
+    const moved = chooseModule(start.scenario, 'environment', 'quadratics', 30);
     expect(trackAfter(start, moved, 'environment.start', -6).range).toEqual([-60, 60]);
     expect(trackAfter(start, moved, 'environment.start', 0).range).toEqual([-10, 10]);
   });
@@ -72,25 +72,18 @@ describe('a swapped module', () => {
 
   it('shows a team’s new work on the stage, with means since the start', () => {
     const { document } = findExample('votes-level-off');
-    const moved = swapModule(document.scenario, 'environment', 'tasks');
+    const moved = chooseModule(document.scenario, 'environment', 'tasks', 30);
     expect(viewForNewWork(catalog, document, moved)).toMatchObject({ main: 'stage', window: 0 });
-    expect(viewForNewWork(catalog, document, swapModule(document.scenario, 'topology', 'ring'))).toEqual({});
+    expect(
+      viewForNewWork(catalog, document, chooseModule(document.scenario, 'topology', 'ring', 30)),
+    ).toEqual({});
   });
 
   it('keeps the curve and one time chart in another environment', () => {
-    const moved = change(start, swapModule(start.scenario, 'environment', 'dataset'));
+    const moved = change(start, chooseModule(start.scenario, 'environment', 'dataset', 30));
     const view = { ...moved.view, ...viewForNewWork(catalog, start, moved.scenario) };
     expect(planFrame(catalog, { ...moved, view }, true, start).curves).toBe(1);
     expect(chartsOf(catalog, { ...moved, view })).toHaveLength(1);
-  });
-
-  it('gives a team in an industry as long as the work takes', () => {
-    const { duration } = viewForNewWork(
-      catalog,
-      factory,
-      swapModule(factory.scenario, 'architecture', 'pool'),
-    );
-    expect(duration).toBeGreaterThanOrEqual(Number(factory.view.duration));
   });
 
   it.each([
@@ -105,20 +98,20 @@ describe('a swapped module', () => {
       commands: [],
       linked,
     }));
-    const swapped = swapModule(opened.scenario, 'protocol', protocol);
+    const swapped = chooseModule(opened.scenario, 'protocol', protocol, 30);
     const revised = change({ ...opened, pinned: [...opened.pinned, ...kept] }, swapped);
     expect(withoutIdleDesigns(catalog, opened, revised).pinned).toEqual(revised.pinned.slice(1 - designs));
   });
 
   it('shows the network once the learner that drew the group has gone', () => {
     const { document } = findExample('training-stragglers');
-    const swapped = swapModule(document.scenario, 'learner', 'gossip-learning');
+    const swapped = chooseModule(document.scenario, 'learner', 'gossip-learning', 30);
     expect(viewForNewWork(catalog, document, swapped).compared).toBe('network');
   });
 
   it('leaves a learner able to learn', () => {
-    expect(swapModule(start.scenario, 'environment', 'quadratics').learner?.rate).toBeLessThan(0.1);
-    const warnings = listWarnings(openWorld(swapModule(start.scenario, 'learner', 'fedavg')));
+    expect(chooseModule(start.scenario, 'environment', 'quadratics', 30).learner?.rate).toBeLessThan(0.1);
+    const warnings = listWarnings(openWorld(chooseModule(start.scenario, 'learner', 'fedavg', 30)));
     expect(warnings.map(({ text }) => text).join()).not.toContain('too late');
   });
 });

@@ -2,9 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { sweepableParameters } from '../../../src/findings/points/variants.ts';
 import { runLabels } from '../../../src/document/lineup.ts';
 import { followCommands } from '../../../src/document/linkedRuns.ts';
-import type { MeasuredData, PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
-import { afterChoosing, stateOf } from '../../helpers/demos.ts';
 import { catalog, findExample, otherValues, simulate, tweak } from './tweaks.ts';
 
 const tweaked = (id: string, path: string, value: Value): PlaygroundDocument =>
@@ -42,16 +41,6 @@ describe('after a tweak', () => {
   it('Scaling marks the value that a live change has set', () => {
     const parameters = sweepableParameters(catalog, changedLive('cliff', 'learner.epsilon', 0.05, 300));
     expect(parameters.find(({ path }) => path === 'learner.epsilon')?.value).toBe(0.05);
-  });
-
-  it('choosing Raft leaves behind an evaluation’s curve and settings', async () => {
-    const { scenario, view } = tweaked('votes-level-off', 'environment.price', 7);
-    const table = { name: 'results.csv', columns: ['Attempts', 'Vote'], rows: [[1, 60]] };
-    const measured: MeasuredData = { ...table, x: 'Attempts', y: 'Vote', kind: 'score', forecast: [] };
-    const imported = stateOf({ scenario, commands: [], pinned: [], view: { ...view, measured } });
-    const { document, report } = await afterChoosing(imported, 'protocol', 'raft');
-    expect(document.view.measured).toBeUndefined();
-    expect(report).toBeNull();
   });
 
   it('the number of PBFT’s liars changes its run', () => {

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { meaningsOf } from '../../../src/app/views/drawing/draw/meanings.ts';
 import type { ChannelInfo } from '../../../src/engine/contract/frame.ts';
-import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
+import { moduleOf } from '../../helpers/modules.ts';
 import { catalog } from '../../helpers/demos.ts';
 
 it('reads no meaning from the names of a built-in module’s categories', () => {

@@ -1,6 +1,6 @@
 import { expose } from 'comlink';
 import { type EngineRole, services } from '../../../src/worker/services.ts';
-import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { StudyThread } from '../../../src/worker/studies/thread.ts';
 import type { EventLoop } from './eventLoop.ts';
@@ -8,7 +8,7 @@ import type { EventLoop } from './eventLoop.ts';
 /** Without the `import()` that a real worker first awaits, which would take real time and so make a seed unrepeatable. */
 const loadedServices = {
   ...services,
-  editor: () => ({ swapModule }),
+  editor: () => ({ chooseModule }),
   studies: () => new StudyThread(),
   scenarios: () => scenarioService,
 };

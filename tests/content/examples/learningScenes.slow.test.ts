@@ -9,7 +9,7 @@ import { DEFAULT_WORK_LIMIT, partsOf } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
 import { findExample } from '../../app/playground/tweaks.ts';
 import { findMatrix, findPlot } from '../../engine/modules/learners/sceneHelpers.ts';
-import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
+import { demoOf, startRecorder } from '../../helpers/demos.ts';
 import { experiment } from './experiment.ts';
 
 /** Returns a function that plays one run of an example up to a time and reads its scenes. */
@@ -390,7 +390,7 @@ describe('the classes of federated clients', () => {
 });
 
 it('shows a finished foraging episode, with the agents that loaded the food beside it', async () => {
-  const recorder = startRecorder((await afterChoosing(stateOf(), 'environment', 'foraging')).document);
+  const recorder = startRecorder(demoOf('environment', 'foraging'));
   const episodes = Array.from({ length: 20 }, (_, sample) => {
     atOnce(recorder.record(2000 + 50 * sample, DEFAULT_WORK_LIMIT));
     return listGrids(readScenes(recorder.world, 0))[1];

@@ -7,7 +7,7 @@ import type { World } from '../../../src/engine/kernel/world.ts';
 import { Chance } from '../../../src/engine/math/chance.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { learnerMemory, rlState } from '../../../src/extras/evidence/experiments/learning/runs.ts';
-import { moduleProfile } from '../../../src/worker/playground/compatibility.ts';
+import { moduleProfile } from '../../helpers/modules.ts';
 import { sampled } from '../../helpers/sample.ts';
 import {
   demoOf,

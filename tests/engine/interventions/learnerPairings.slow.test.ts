@@ -9,7 +9,7 @@ import type { SoccerState } from '../../../src/engine/modules/environments/games
 import { openWorld } from '../../../src/engine/open.ts';
 import { episodeReturns, rlState } from '../../../src/extras/evidence/experiments/learning/runs.ts';
 import { layerState } from '../../../src/extras/evidence/layerState.ts';
-import { moduleOf } from '../../../src/worker/playground/compatibility.ts';
+import { moduleOf } from '../../helpers/modules.ts';
 import { sum } from '../../../src/engine/math/sum.ts';
 import { sampled } from '../../helpers/sample.ts';
 import {

@@ -5,7 +5,7 @@ import { describe } from '../../../src/engine/describe.ts';
 import type { World } from '../../../src/engine/kernel/world.ts';
 import type { ModelState } from '../../../src/engine/modules/learners/federated/shared/models.ts';
 import { layerState } from '../../../src/extras/evidence/layerState.ts';
-import { fits, moduleOf, usualScenario, workloadOf } from '../../../src/worker/playground/compatibility.ts';
+import { fits, moduleOf, usualScenario, workloadOf } from '../../helpers/modules.ts';
 
 export interface Subject {
   name: string;

@@ -11,14 +11,14 @@ import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../src/engine/open.ts';
 import { readScenes } from '../../../src/engine/session/scenes.ts';
-import { afterChoosing, startRecorder, stateOf } from '../../helpers/demos.ts';
+import { demoOf, startRecorder } from '../../helpers/demos.ts';
 
 async function demoScenes(
   family: 'protocol' | 'architecture' | 'learner',
   id: string,
   time: number,
 ): Promise<Scene[]> {
-  const recorder = startRecorder((await afterChoosing(stateOf(), family, id)).document);
+  const recorder = startRecorder(demoOf(family, id));
   atOnce(recorder.record(time, DEFAULT_WORK_LIMIT));
   return readScenes(recorder.world, 0);
 }

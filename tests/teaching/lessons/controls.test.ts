@@ -126,7 +126,7 @@ describe('Check grades what a control has set', () => {
   it.each([
     ['protocol', 'flooding', ['protocol']],
     ['faults', 'garbled', ['faults']],
-    ['protocol', 'raft', ['protocol', 'environment']],
+    ['protocol', 'swim', ['protocol', 'faults']],
     ['remedies', 'checksum', ['remedies', 'faults']],
   ] as const)('the picker of %s with %s, and what was fitted to that', async (family, id, changed) => {
     const chosen = chooseModule(gossip.scenario, family, id, challenge.seconds);

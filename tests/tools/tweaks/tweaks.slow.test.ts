@@ -3,7 +3,7 @@ import { createCurve, measurementsOf } from '../../../src/analysis/studies/scali
 import { findGrowthLaw } from '../../../src/analysis/studies/scaling/lawEvidence.ts';
 import { explainCurve } from '../../../src/findings/curves/reading.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
-import { afterChoosing, stateOf } from '../../helpers/demos.ts';
+import { demoOf } from '../../helpers/demos.ts';
 import { trialCount } from '../../helpers/sample.ts';
 import { checkFailedRuns, checkLaw, findObjections } from './claims.ts';
 import { openScalingTab, readSentences, type ScalingTab } from './scalingTab.ts';
@@ -30,10 +30,7 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
     ['raft network.meanSeconds=0.1', 'cubic'],
     ['majority-gossip', 'linear'],
   ] as const)('does not say that %s is %s, and the sweep would object', async (name, law) => {
-    const document =
-      name === 'majority-gossip'
-        ? (await afterChoosing(stateOf(), 'protocol', name)).document
-        : tweakNamed(name);
+    const document = name === 'majority-gossip' ? demoOf('protocol', name) : tweakNamed(name);
     const tab = await open(alone(document));
     const [curve] = tab.curves;
     expect(findGrowthLaw(curve, tab.setup.axis.path === 'agents')?.law).not.toBe(law);

@@ -7,28 +7,28 @@ import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricReaders } from '../../../src/engine/kernel/outcome.ts';
 import { channelReaders } from '../../../src/engine/kernel/recording/descriptions.ts';
 import { sampleSeconds } from '../../../src/engine/kernel/recording/pace.ts';
-import { openWorld } from '../../../src/engine/open.ts';
+import { openWorld, partsOf } from '../../../src/engine/open.ts';
 import { completeScenario } from '../../../src/engine/scenario/parse.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { examples } from '../../../src/content/examples/index.ts';
-import {
-  agentChartId,
-  blankDocument,
-  chartsOf,
-  headingOf,
-  metricOfChart,
-} from '../../../src/document/presentation.ts';
+import { agentChartId, blankDocument, chartsOf, metricOfChart } from '../../../src/document/presentation.ts';
 import { describeAdjustments } from '../../../src/document/adjustments.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
 import type { Family } from '../../../src/document/family.ts';
 import { unavailableReason } from '../../../src/document/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
+import { menuOf } from '../../../src/app/playground/controls/store/moduleMenu.ts';
+import { listNeighbours } from '../../../src/engine/contract/graph.ts';
+import { demoOf } from '../../helpers/demos.ts';
 import { computeOnce } from '../../helpers/sharedResults.ts';
 import { isFullRun } from '../../helpers/sample.ts';
 
 const catalog = describeCatalog();
-const choices = catalog.flatMap(({ family, parts }) => parts.map(({ id }) => ({ family, id })));
+const choicesIn = ({ scenario }: PlaygroundDocument) =>
+  catalog.flatMap(({ family }) =>
+    menuOf(catalog, scenario, family).flatMap(({ modules }) => modules.map(({ id }) => ({ family, id }))),
+  );
 const MAX_EVENTS = 1_000_000;
 /** Each example is tried with one module in `STRIDE`, starting at a different one. */
 const STRIDE = isFullRun ? 1 : 29;
@@ -74,11 +74,9 @@ const standstills = [
   { example: 'changing-picture', family: 'learner', id: 'scaffold', report: /Raise the round duration/ },
   // Raft keeps the timeouts, which are shorter than a round trip.
   { example: 'paxos-duel', family: 'protocol', id: 'raft', report: /"protocol.leaderless":30,/ },
-  // Six liars deceive all four honest agents.
-  { example: 'trust', family: 'environment', id: 'hidden-picture', report: /"environment.deceived":4/ },
 ] as const;
 
-function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[] {
+function failuresFrom(start: PlaygroundDocument, tried: ReturnType<typeof choicesIn>): string[] {
   return tried.flatMap(({ family, id }) => {
     try {
       const document = choose(start, family, id);
@@ -95,19 +93,19 @@ function failuresFrom(start: PlaygroundDocument, tried: typeof choices): string[
 }
 
 describe('choosing a module', () => {
-  it('gives moving charts for the whole catalog, starting from a new scenario', () => {
-    expect(choices.length).toBeGreaterThan(120);
+  it('gives moving charts for all that the menus of a new scenario offer', () => {
+    const choices = choicesIn(blankDocument);
+    expect(choices.length).toBeGreaterThan(50);
     expect(failuresFrom(blankDocument, choices)).toEqual([]);
   });
 
   it.each(examples.map((example, offset) => ({ ...example, offset })))(
     'gives moving charts starting from $id',
     ({ document, offset }) => {
-      const offered = choices.filter(
-        ({ family, id }, index) =>
+      const offered = choicesIn(document).filter(
+        ({ id }, index) =>
           (index + offset) % STRIDE === 0 &&
-          !standstills.some((known) => known.example === document.example && known.id === id) &&
-          unavailableReason(finderOf(catalog), document.scenario, family, id) === null,
+          !standstills.some((known) => known.example === document.example && known.id === id),
       );
       expect(failuresFrom(document, offered)).toEqual([]);
     },
@@ -121,27 +119,32 @@ describe('choosing a module', () => {
   });
 
   it('replaces Raft by PBFT without touching anything else', () => {
-    const raft = choose(blankDocument, 'protocol', 'raft').scenario;
+    const raft = demoOf('protocol', 'raft').scenario;
     const tuned = { ...raft, protocol: { id: 'raft', electionTimeoutMin: 0.2 } };
     expect(chooseModule(tuned, 'protocol', 'pbft', 3)).toEqual({ ...raft, protocol: { id: 'pbft' } });
   });
 
-  it('says which other settings it changed', () => {
-    const { scenario } = choose(blankDocument, 'protocol', 'raft');
-    expect(describeAdjustments(catalog, blankDocument.scenario, scenario, 'protocol').join()).toMatch(
-      /Task: .*15 ms/,
-    );
+  it('switches Sharing on for a protocol that would carry nothing, and says so', () => {
+    const alone = { ...demoOf('learner', 'q-learning').scenario, agents: 4 };
+    const scenario = chooseModule(alone, 'protocol', 'gossip', 30);
+    expect(describeAdjustments(catalog, alone, scenario, 'protocol').join()).toMatch(/Sharing = /);
+    expect(chooseModule(alone, 'protocol', 'gossip', 30, true).learner).toEqual(alone.learner);
   });
 
-  it('replaces the title and charts of an example whose environment is gone', () => {
-    const document = choose(loadLink('team-designs').document, 'environment', 'job-shop');
-    expect(headingOf(catalog, document).title).toMatch(/job.shop/i);
-    expect(chartsOf(catalog, document)).toContain('environment.operations');
-    expect(document.pinned).toEqual([]);
-  });
+  it.each(['hidden-picture', 'small-world-gossip', 'raft', 'design-a-team', 'gossip', 'q-learning'])(
+    'gives %s a custom graph of its own size',
+    (example) => {
+      const { scenario } = loadLink(example).document;
+      const custom = chooseModule(scenario, 'topology', 'given', 30);
+      const [before, after] = [scenario, custom].map((one) => partsOf(one).graph);
+      expect([custom.agents, after.n]).toEqual([scenario.agents, scenario.agents]);
+      // A thousand agents that are all linked get a ring.
+      if (example !== 'gossip') expect(listNeighbours(after, 0)).toEqual(listNeighbours(before, 0));
+    },
+  );
 
   it('points learners that share nothing to Sharing', () => {
-    const { scenario } = choose(blankDocument, 'learner', 'q-learning');
+    const { scenario } = demoOf('learner', 'q-learning');
     expect(unavailableReason(finderOf(catalog), scenario, 'remedies', 'repeat')).toContain('Sharing');
   });
 

@@ -11,7 +11,7 @@ import { describe as describeCatalog } from '../../../src/engine/describe.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { openWorld } from '../../../src/engine/open.ts';
 import { unavailableReason } from '../../../src/document/availability.ts';
-import { swapModule } from '../../../src/worker/playground/chooseModule.ts';
+import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
 import { fitsSystem } from '../../../src/document/fit.ts';
 import { describeIdleModule, describeIdleParameter } from '../../../src/worker/playground/noEffect.ts';
 
@@ -75,9 +75,8 @@ describe.each(systems)('in %s', (_name, scenario, seconds, expectedIdle) => {
     );
     expect(fitting).toContainEqual({ family: 'protocol', id: 'gossip' });
     expect(fitting).not.toContainEqual({ family: 'protocol', id: 'raft' });
-    // A given graph sets the number of agents.
-    for (const { family, id } of fitting.filter((choice) => choice.id !== 'given'))
-      expect(swapModule(scenario, family, id)).toEqual({
+    for (const { family, id } of fitting)
+      expect(chooseModule(scenario, family, id, 30, true)).toEqual({
         ...scenario,
         [family]: expect.objectContaining({ id }),
       });

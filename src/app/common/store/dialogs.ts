@@ -18,7 +18,7 @@ export interface AttemptsRequest {
 
 /** The dialog that is open over every section. */
 export type ShellDialog =
-  | { name: 'search' }
+  | { name: 'search'; query?: string }
   | { name: 'work' }
   | { name: 'help'; location: HelpLocation }
   /** `opening` counts the requests, so that a file that is dropped on the open dialog starts it afresh. */
@@ -28,6 +28,8 @@ export type ShellDialog =
 export const dialogStore = createStore<{ dialog: ShellDialog }>(() => ({ dialog: null }));
 
 export const openSearch = (): void => dialogStore.setState({ dialog: { name: 'search' } });
+
+export const searchFor = (query: string): void => dialogStore.setState({ dialog: { name: 'search', query } });
 
 export const openYourWork = (): void => dialogStore.setState({ dialog: { name: 'work' } });
 

@@ -1,14 +1,13 @@
 import type { ReactNode } from 'react';
-import { finderOf, type PartDescription } from '../../../engine/contract/description.ts';
+import type { PartDescription } from '../../../engine/contract/description.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController, usePlayground } from '../context.ts';
 import { chooseModule } from './store/choosing.ts';
-import { describePresent, groupModules, taglineOf } from './store/moduleMenu.ts';
-import { unavailableReason } from '../../../document/availability.ts';
+import { describePresent, menuOf, taglineOf } from './store/moduleMenu.ts';
 import { currentSettings } from '../store/state.ts';
 import './moduleList.css';
 
-/** The faults or mitigations by topic, each with a line that describes it or says why it cannot be added. */
+/** The faults or mitigations that can act, by topic, each with a line that describes it or says that it is there already. */
 export function ModuleList({ family }: { family: 'faults' | 'remedies' }): ReactNode {
   const controller = useController();
   const scenario = currentSettings(controller.state);
@@ -16,9 +15,7 @@ export function ModuleList({ family }: { family: 'faults' | 'remedies' }): React
   const { display } = usePlayground('document');
   function item(module: PartDescription): ReactNode {
     const { id, label, summary } = module;
-    const reason =
-      unavailableReason(finderOf(catalog), scenario, family, id) ??
-      describePresent(scenario, display, family, id);
+    const reason = describePresent(scenario, display, family, id);
     return (
       <button
         key={id}
@@ -34,13 +31,12 @@ export function ModuleList({ family }: { family: 'faults' | 'remedies' }): React
       </button>
     );
   }
-  return catalog
-    .filter((section) => section.family === family)
-    .flatMap((section) => groupModules(catalog, section, scenario))
-    .map(({ label = 'Other', modules }) => (
-      <div key={label} className="module-list" role="group" aria-label={label}>
-        <p aria-hidden>{label}</p>
-        {modules.map(item)}
-      </div>
-    ));
+  const groups = menuOf(catalog, scenario, family);
+  if (groups.length === 0) return <p className="module-list muted">None would have an effect here.</p>;
+  return groups.map(({ label = 'Other', modules }) => (
+    <div key={label} className="module-list" role="group" aria-label={label}>
+      <p aria-hidden>{label}</p>
+      {modules.map(item)}
+    </div>
+  ));
 }

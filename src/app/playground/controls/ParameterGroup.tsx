@@ -133,7 +133,7 @@ export function ParameterGroup(props: ParameterGroupProps): ReactNode {
       {isOpen && (
         <div className="playground-panel" onFocus={onUse} onChange={onUse}>
           {!isPartial && !isListed && (
-            <ModulePicker {...{ section, run }} scenario={settingsOfRun(state, run)} combines />
+            <ModulePicker {...{ section, run }} scenario={settingsOfRun(state, run)} />
           )}
           {run === 0 && reason === null && <EditorButton family={section.family} />}
           <Parameters key={`${module?.choice.id} ${showsAll}`} {...{ parameters, featured, showsAll }} />

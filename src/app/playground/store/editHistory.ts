@@ -26,8 +26,8 @@ export class EditHistory {
 
   /** The step that would bring the user back to the present document and time. */
   get present(): UndoStep {
-    const { document, opened, chosen, work } = this.store.getState();
-    return { document, time: this.clock.time, origin: { opened, chosen, work } };
+    const { document, opened, isDemo, work } = this.store.getState();
+    return { document, time: this.clock.time, origin: { opened, isDemo, work } };
   }
 
   /** Records how things stood before an edit. Quick changes of the same `control` share one step. */

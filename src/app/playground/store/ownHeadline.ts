@@ -15,8 +15,8 @@ interface Playground {
 
 const NOTICE_ID = 'own-headline';
 
-function offerUndo(playground: Playground, { document, opened, chosen, work }: PlaygroundState): void {
-  const options = { isRevision: true, time: playground.clock.time, origin: { opened, chosen, work } };
+function offerUndo(playground: Playground, { document, opened, isDemo, work }: PlaygroundState): void {
+  const options = { isRevision: true, time: playground.clock.time, origin: { opened, isDemo, work } };
   showNotice({
     id: NOTICE_ID,
     text: 'The headline was about other settings, so it is gone.',

@@ -25,10 +25,10 @@ function statusText(index: LoadedSearch | null, query: string, count: number): s
 }
 
 /** The field appears at once, so that no keystroke is lost while the index loads. */
-export function SearchDialog(): ReactNode {
+export function SearchDialog({ initialQuery = '' }: { initialQuery?: string }): ReactNode {
   const listId = useId();
   const [index, setIndex] = useState<LoadedSearch | null>(null);
-  const [query, setQuery] = useState('');
+  const [query, setQuery] = useState(initialQuery);
   const [active, setActive] = useState(0);
   const results = useMemo(() => index?.search(query) ?? [], [index, query]);
 

@@ -2,7 +2,6 @@
  * The contact sheet: each module chosen as Search chooses it, after five seconds of playback. Its arguments are
  * module ids, families or topics (default: all), and:
  *
- *     --from EXAMPLE   the example to start from, instead of a new scenario
  *     --seconds N      the seconds of playback
  *     --out FOLDER     default: tests/output/modules
  *     --size WxH       default: 1280x720
@@ -14,10 +13,9 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import type { Page } from 'playwright';
 import { blankDocument } from '../../../document/presentation.ts';
-import { exampleLink } from '../../../document/links/exampleLink.ts';
 import { encodeLink } from '../../../document/links/link.ts';
-import { selectModules, timesOf, WATCHED_SECONDS } from '../demos.ts';
-import { afterChoosing, stateOf } from './choosing.ts';
+import { catalog, selectModules, timesOf, WATCHED_SECONDS } from '../demos.ts';
+import { demoDocument } from '../../../app/playground/controls/store/demos.ts';
 import { type Shot, waitUntilIdle } from './capture.ts';
 
 const SHEET_WIDTH = 1920;
@@ -70,7 +68,6 @@ export function contactSheet(args: string[]): Shot {
     args,
     allowPositionals: true,
     options: {
-      from: { type: 'string' },
       seconds: { type: 'string', default: String(WATCHED_SECONDS) },
       out: {
         type: 'string',
@@ -83,7 +80,7 @@ export function contactSheet(args: string[]): Shot {
   const modules = selectModules(positionals);
   const folder = resolve(values.out);
   const [width, height] = values.size.split('x').map(Number);
-  const start = values.from ? exampleLink(values.from) : encodeLink(blankDocument);
+  const start = encodeLink(blankDocument);
 
   async function take(page: Page, address: string): Promise<void> {
     await mkdir(folder, { recursive: true });
@@ -93,7 +90,7 @@ export function contactSheet(args: string[]): Shot {
     await page.goto(`${address}#${start}`);
     const pictures: Picture[] = [];
     for (const { family, id, name } of modules) {
-      const { document } = await afterChoosing(stateOf(), family, id);
+      const document = demoDocument(catalog, family, id);
       const { time, horizon } = timesOf(document, Number(values.seconds));
       await follow(page, start, false);
       await follow(page, `playground?module=${name}`, true);

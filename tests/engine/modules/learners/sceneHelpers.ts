@@ -4,7 +4,7 @@ import type { MatrixScene, PlotScene, Scene } from '../../../../src/engine/contr
 import type { World } from '../../../../src/engine/kernel/world.ts';
 import { DEFAULT_WORK_LIMIT } from '../../../../src/engine/open.ts';
 import { readScenes } from '../../../../src/engine/session/scenes.ts';
-import { afterChoosing, startRecorder, stateOf } from '../../../helpers/demos.ts';
+import { demoOf, startRecorder, stateOf } from '../../../helpers/demos.ts';
 import { rlScenario } from './helpers.ts';
 
 /** Returns a function that records the run up to a time and reads its scenes. */
@@ -31,7 +31,7 @@ export function recordLearner(environment: object, learner: object, agents: numb
 }
 
 export const runDemo = async (id: string, time: number): Promise<Scene[]> =>
-  watch((await afterChoosing(stateOf(), 'learner', id)).document.scenario)(time);
+  watch(demoOf('learner', id).scenario)(time);
 
 function findScene<K extends Scene['kind']>(
   scenes: readonly Scene[],

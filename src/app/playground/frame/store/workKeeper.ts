@@ -65,7 +65,7 @@ function summarizeSystem(
   return { tag: 'minor', namedTag: 'system', detail: shorten([start.label, ...changes], '; ') };
 }
 
-function summarize(state: PlaygroundState, { opened, chosen, work }: Strand, stored?: WorkItem): WorkSummary {
+function summarize(state: PlaygroundState, { opened, isDemo, work }: Strand, stored?: WorkItem): WorkSummary {
   const { catalog, document } = state;
   const { title } = headingOf(catalog, document);
   const isOwn = stored !== undefined && stored.tag !== 'minor';
@@ -73,7 +73,7 @@ function summarize(state: PlaygroundState, { opened, chosen, work }: Strand, sto
   if (hasSteps(catalog, document.scenario) && document.example === undefined)
     return { title, ...summarizeSystem(state, mayBeMinor) };
   const original = originalOf(document) ?? originalOf(opened);
-  const isShipped = original !== undefined || hasOwnDesigns(document) || chosen !== null;
+  const isShipped = original !== undefined || hasOwnDesigns(document) || isDemo;
   const shippedContent = isShipped ? listOwnContent(catalog, original ?? opened) : [];
   const isMinor =
     mayBeMinor &&
@@ -84,8 +84,8 @@ function summarize(state: PlaygroundState, { opened, chosen, work }: Strand, sto
   return { title, detail: work.file ?? document.view.measured?.name ?? (isOwn ? stored.detail : undefined) };
 }
 
-/** The edits of one opened document. `opened` and `chosen` are as at its start. */
-interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen' | 'work'> {
+/** The edits of one opened document. `opened` and `isDemo` are as at its start. */
+interface Strand extends Pick<PlaygroundState, 'opened' | 'isDemo' | 'work'> {
   /** The document as it was last saved, or else as it was opened, and the one that the worker had accepted by then. */
   document: PlaygroundDocument;
   accepted: PlaygroundDocument;
@@ -96,9 +96,9 @@ interface Strand extends Pick<PlaygroundState, 'opened' | 'chosen' | 'work'> {
 const findScenario = ({ itemId }: Work): WorkItem | undefined =>
   itemId === undefined ? undefined : findItem('scenario', itemId);
 
-function startStrand({ document, opened, chosen, work }: PlaygroundState): Strand {
+function startStrand({ document, opened, isDemo, work }: PlaygroundState): Strand {
   const revision = work.isBrought ? undefined : findScenario(work)?.revision;
-  return { document, accepted: document, opened, chosen, work, revision };
+  return { document, accepted: document, opened, isDemo, work, revision };
 }
 
 /**
