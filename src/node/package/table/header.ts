@@ -93,6 +93,8 @@ export function findStudyDifference(first: Header, second: Header): string | nul
     ({ modules }) => modules.map(({ digest }) => digest).join(', ') || 'none',
   );
   if (digests[0] !== digests[1]) return `registered modules ${digests.join(' vs ')}`;
+  const edited = first.modules.find(({ imports }, i) => imports && imports !== second.modules[i].imports);
+  if (edited) return `another version of a file that ${edited.address} imports`;
   for (const field of IDENTITY_FIELDS) {
     const [a, b] = [first, second].map(({ study }) => serializeField(study, field));
     if (a !== b) return `${field} ${excerptDifference(a, b)} vs ${excerptDifference(b, a)}`;
