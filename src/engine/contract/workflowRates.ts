@@ -21,11 +21,14 @@ export const rateOf = (rate: Rate, model: Model): number =>
 export function modelOf(node: WorkflowNode, strongFor: StrongFor): Model {
   if (node.tool || node.instant) return 'cheap';
   if (strongFor === 'marked') return node.model ?? 'cheap';
-  const chosenBy: StrongFor[] = ['all', 'alone'];
-  if (node.check) chosenBy.push('reviewer', 'both');
-  else if (hasCopies(node)) chosenBy.push('workers');
-  else if (makesResult(node)) chosenBy.push('planner', 'both');
-  return chosenBy.includes(strongFor) ? 'strong' : 'cheap';
+  return isChosen(node, strongFor) ? 'strong' : 'cheap';
+}
+
+function isChosen(node: WorkflowNode, strongFor: StrongFor): boolean {
+  if (strongFor === 'all' || strongFor === 'alone') return true;
+  if (node.check) return strongFor === 'reviewer' || strongFor === 'both';
+  if (hasCopies(node)) return strongFor === 'workers';
+  return makesResult(node) && (strongFor === 'planner' || strongFor === 'both');
 }
 
 /** The first node whose copies divide or repeat one job, which one agent could therefore do alone. */

@@ -5,6 +5,7 @@ import { START } from '../../../../engine/contract/workflow.ts';
 import { ALL_NODES, KEEP, withNodeKinds } from '../../../../input/workflow/nodeKinds.ts';
 import { announce } from '../../../common/store/announce.ts';
 import { showError } from '../../../common/store/errors.ts';
+import { preloadWorkers } from '../../../results/workers.ts';
 import { useController, usePlayground } from '../../context.ts';
 import { RoleRow } from './RoleRow.tsx';
 import { editWorkflow, readWorkflow } from './store/editing.ts';
@@ -52,7 +53,7 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
   return (
     <details ref={table} className="roles" open={!isFolded}>
       <summary>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
-      <div className="roles-rows">
+      <div className="roles-rows" onFocus={preloadWorkers}>
         <div className="role-line roles-heading" aria-hidden>
           <span>Role</span>
           <span>Time</span>

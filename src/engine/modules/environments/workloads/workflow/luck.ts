@@ -9,13 +9,40 @@ import { log1p } from '../../../../math/index.ts';
 /** A prime p, so that every stride visits all intervals. 3 does not divide p − 1, so cubing permutes the runs. */
 export const BLOCK_RUNS = 131;
 
+/** The k-th number of a stream. Each run adds its place times `stride` intervals to `start`. */
+interface Draw {
+  stride: number;
+  start: number;
+}
+
+/** What all runs of a block share. `draws` are by stream, as far as any run has needed them. */
+interface Block {
+  seed: number;
+  index: number;
+  chance: Chance;
+  draws: Draw[][];
+}
+
+/** The runs of a block mostly follow each other. */
+let latestBlock: Block | undefined;
+
+function blockOf(seed: number, index: number, streams: number): Block {
+  if (latestBlock?.seed !== seed || latestBlock.index !== index || latestBlock.draws.length !== streams) {
+    const chance = new Chance(seed, `workflow results ${index}`, streams);
+    latestBlock = { seed, index, chance, draws: Array.from({ length: streams }, () => []) };
+  }
+  return latestBlock;
+}
+
 export class Luck {
-  /** It is the same for all runs of a block. */
-  private readonly chance: Chance;
+  private readonly block: Block;
   private readonly place: number;
+  /** By stream: the numbers that this run has taken. */
+  private readonly taken: number[];
 
   constructor(seed: number, serial: number, streams: number) {
-    this.chance = new Chance(seed, `workflow results ${Math.floor(serial / BLOCK_RUNS)}`, streams);
+    this.block = blockOf(seed, Math.floor(serial / BLOCK_RUNS), streams);
+    this.taken = this.block.draws.map(() => 0);
     // In their own order, successive runs would have streaks of luck under a short stride.
     const index = serial % BLOCK_RUNS;
     this.place = (index * index * index) % BLOCK_RUNS;
@@ -23,9 +50,13 @@ export class Luck {
 
   /** From 0 to below 1. */
   uniform(stream: number): number {
-    const chance = this.chance.at(stream);
-    const stride = 1 + chance.below(BLOCK_RUNS - 1);
-    return (chance.uniform() + ((this.place * stride) % BLOCK_RUNS) / BLOCK_RUNS) % 1;
+    const draws = this.block.draws[stream];
+    if (this.taken[stream] === draws.length) {
+      const chance = this.block.chance.at(stream);
+      draws.push({ stride: 1 + chance.below(BLOCK_RUNS - 1), start: chance.uniform() });
+    }
+    const { stride, start } = draws[this.taken[stream]++];
+    return (start + ((this.place * stride) % BLOCK_RUNS) / BLOCK_RUNS) % 1;
   }
 
   exponential(stream: number, mean: number): number {

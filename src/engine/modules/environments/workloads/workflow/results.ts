@@ -32,8 +32,8 @@ interface Part {
 }
 
 interface Result {
-  /** The node that made it. Absent for the start, and where several results have met. */
-  maker?: number;
+  /** The node that made it. Undefined for the start, and where several results have met. */
+  maker: number | undefined;
   work: Work;
   parts: readonly Part[];
   /** Its maker was given a wrong result. */
@@ -41,8 +41,15 @@ interface Result {
   /** The parts that a check has rejected. */
   rejected: readonly Part[];
   /** It has taken a branch for rejections, and no node has redone or judged it since. */
-  isSentBack?: boolean;
+  isSentBack: boolean;
 }
+
+const createResult = (
+  maker: Result['maker'],
+  work: Work,
+  parts: readonly Part[],
+  hasWrongInput: boolean,
+): Result => ({ maker, work, parts, hasWrongInput, rejected: [], isSentBack: false });
 
 const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
 
@@ -59,20 +66,24 @@ function merge(results: readonly Result[]): Result {
   if (results.every(({ parts }) => parts === first.parts)) return { ...first, rejected, isSentBack };
   const parts = [createPart(results.some(isWrong))];
   const hasWrongInput = results.some((result) => result.hasWrongInput);
-  return { work: 'each', parts, hasWrongInput, rejected: rejected.length > 0 ? parts : [], isSentBack };
+  const merged = createResult(undefined, 'each', parts, hasWrongInput);
+  return { ...merged, rejected: rejected.length > 0 ? parts : [], isSentBack };
 }
 
-const tables = new Map<string, Float64Array>();
+/** By accuracy: the table for the correlation that it last had. */
+const tables = new Map<number, { correlation: number; table: Float64Array }>();
 
 /** The accuracy on the task that is easier than a share `rank` of all tasks. */
 function accuracyAt(accuracy: number, correlation: number, rank: number): number {
   if (correlation === 0 || accuracy === 0 || accuracy === 1) return accuracy;
   const model = { accuracy, correlation, sameError: 0, noAnswer: 0 };
-  const key = `${accuracy} ${correlation}`;
-  if (tables.size > MAX_TABLES) tables.clear();
-  const table = tables.get(key) ?? tabulateDifficulty(model);
-  tables.set(key, table);
-  return successAt(model, table, rank);
+  let known = tables.get(accuracy);
+  if (known?.correlation !== correlation) {
+    if (tables.size > MAX_TABLES) tables.clear();
+    known = { correlation, table: tabulateDifficulty(model) };
+    tables.set(accuracy, known);
+  }
+  return successAt(model, known.table, rank);
 }
 
 /**
@@ -98,9 +109,7 @@ export class Results {
   /** The run's difficulty. */
   private readonly rank: number;
   /** By visit. The first is the start's. */
-  private readonly results: Result[] = [
-    { work: 'each', parts: [createPart(false)], hasWrongInput: false, rejected: [] },
-  ];
+  private readonly results: Result[] = [createResult(undefined, 'each', [createPart(false)], false)];
   /** By node. */
   private readonly latest: (Result | undefined)[] = [];
   private hasRunOutOfRetries = false;
@@ -115,13 +124,18 @@ export class Results {
   /** Draws the result of the next visit, to which the visits `sources` have led. */
   visit(node: number, sources: readonly number[], copies: number): Verdict {
     const { written, join } = this.plan.nodes[node];
-    // If only one of a join's paths was redone, the others still contribute their earlier results.
-    const joined = join.flatMap((source) => this.latest[source] ?? []);
-    const input = merge([...new Set([...sources.map((source) => this.results[source]), ...joined])]);
+    const input = this.gatherInput(sources, join);
     if (written.accuracy !== undefined) return this.make(node, written.accuracy, input, copies);
     if (written.check) return this.judge(node, written.check, input);
     this.record(node, input);
     return {};
+  }
+
+  private gatherInput(sources: readonly number[], join: readonly number[]): Result {
+    if (sources.length === 1 && join.length === 0) return this.results[sources[0]];
+    // If only one of a join's paths was redone, the others still contribute their earlier results.
+    const joined = join.flatMap((source) => this.latest[source] ?? []);
+    return merge([...new Set([...sources.map((source) => this.results[source]), ...joined])]);
   }
 
   private record(node: number, result: Result): void {
@@ -157,7 +171,7 @@ export class Results {
       const lead = copies - 2 * parts.filter((part) => part.isWrong).length;
       parts = [createPart(lead < 0 || (lead === 0 && this.luck.uniform(2 * node + 1) < 0.5))];
     }
-    this.record(node, { maker: node, work, parts, hasWrongInput, rejected: [] });
+    this.record(node, createResult(node, work, parts, hasWrongInput));
     return { made };
   }
 
@@ -167,17 +181,19 @@ export class Results {
     const pNone = 1 - this.rateAt(node, falseRejections);
     const doubts = drawErrors(this.luck, 2 * node, pNone, open.length, work === 'total' ? parts.length : 1);
     // The rejections of an earlier check stand until a branch has sent them back.
-    const rejected = new Set(input.isSentBack ? [] : input.rejected);
-    for (const [index, part] of open.entries()) {
+    const rejected = input.isSentBack ? [] : input.rejected.slice();
+    for (let index = 0; index < open.length; index++) {
+      const part = open[index];
       const isRejected = part.isWrong
         ? this.luck.uniform(2 * node + 1) < this.rateAt(node, catches)
         : doubts[index];
-      if (isRejected) rejected.add(part);
-      else part.approvedBy.push(node);
+      if (!isRejected) part.approvedBy.push(node);
+      else if (!rejected.includes(part)) rejected.push(part);
     }
-    const chosen = work === 'best' && parts.find((part) => !rejected.has(part));
-    const judged = chosen ? { parts: [chosen], rejected: [] } : { rejected: [...rejected] };
-    this.record(node, { ...input, ...judged, isSentBack: false });
+    const chosen = work === 'best' && parts.find((part) => !rejected.includes(part));
+    const judged = createResult(input.maker, work, chosen ? [chosen] : parts, input.hasWrongInput);
+    if (!chosen) judged.rejected = rejected;
+    this.record(node, judged);
     return { rejects: judged.rejected.length };
   }
 
@@ -190,9 +206,9 @@ export class Results {
     return hasRetry;
   }
 
-  /** `lastVisits` led to the end. A run that ends on a branch for rejections has given up. */
-  outcome(lastVisits: readonly number[]): Outcome {
-    const last = lastVisits.map((visit) => this.results[visit]);
+  /** A run that ends on a branch for rejections has given up. */
+  outcome(visits: readonly { isLast: boolean }[]): Outcome {
+    const last = this.results.filter((_, visit) => visits[visit].isLast);
     if (last.some(({ isSentBack }) => isSentBack)) return 'rejected';
     if (last.length > 0 && !last.some(isWrong)) return 'right';
     return this.hasRunOutOfRetries || last.some(({ rejected }) => rejected.length > 0)

@@ -45,9 +45,24 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
       factor *
       (input * (price?.input ?? settings.inputPrice) + output * (price?.output ?? settings.outputPrice));
   }
-  const hasFailed = execution.failure !== null;
-  const run: Run = { visits, calls, ...execution, tokens, dollars: cost / TOKENS_PER_PRICE, hasFailed };
-  if (results && !hasFailed && hasAccuracy(plan.workflow))
-    run.outcome = results.outcome(visits.flatMap(({ isLast }, visit) => (isLast ? visit : [])));
+  // A spread in the middle of an object is slow, and a curve takes over ten thousand runs.
+  const { seconds, spans, readyAt, endedAt, blockers, lastVisit, failure } = execution;
+  const hasFailed = failure !== null;
+  const dollars = cost / TOKENS_PER_PRICE;
+  const run: Run = {
+    visits,
+    calls,
+    seconds,
+    spans,
+    readyAt,
+    endedAt,
+    blockers,
+    lastVisit,
+    failure,
+    tokens,
+    dollars,
+    hasFailed,
+  };
+  if (results && !hasFailed && hasAccuracy(plan.workflow)) run.outcome = results.outcome(visits);
   return run;
 }

@@ -65,10 +65,12 @@ function timeLawOf(node: PlannedNode, { input, output }: Inputs, settings: Setti
 /** Draws one call's tokens, duration and failures. It stores the tokens in `inputs`, for the laws that follow. */
 function drawCall(
   node: PlannedNode,
+  visit: number,
+  copy: number,
   inputs: Inputs,
   settings: Settings,
   chance: Chance,
-): Omit<Call, 'visit' | 'copy'> {
+): Call {
   inputs.input = drawLaw(node.input, inputs, chance);
   inputs.output = drawLaw(node.output, inputs, chance);
   const timeLaw = timeLawOf(node, inputs, settings);
@@ -85,7 +87,7 @@ function drawCall(
     waitFactor *= backoff;
   }
   const { input, output } = inputs;
-  return { input, output, seconds, failures, isExhausted: failures.length === attempts };
+  return { visit, copy, input, output, seconds, failures, isExhausted: failures.length === attempts };
 }
 
 /** The probabilities of a node's branches, given how often each has been taken. All are 0 if none is left. */
@@ -143,8 +145,8 @@ function findAhead(nodes: readonly PlannedNode[], pending: readonly number[]): S
 /** The nodes that run in the next step, each with the visits that triggered it. */
 type Triggered = Map<number, number[]>;
 
-function trigger(triggered: Triggered, node: number, sources: Iterable<number>): void {
-  triggered.set(node, [...(triggered.get(node) ?? []), ...sources]);
+function trigger(triggered: Triggered, node: number, sources: number[]): void {
+  triggered.set(node, triggered.get(node)?.concat(sources) ?? sources);
 }
 
 /** The joins that are waiting, each with the latest visit of every source node that has reached it. */
@@ -163,7 +165,7 @@ function arriveAtJoin(
   waiting.set(node, arrived);
   if (arrived.size < sourceCount) return;
   waiting.delete(node);
-  trigger(triggered, node, arrived.values());
+  trigger(triggered, node, [...arrived.values()]);
 }
 
 /**
@@ -174,7 +176,7 @@ function releaseJoins(nodes: readonly PlannedNode[], waiting: WaitingJoins, trig
   const ahead = findAhead(nodes, [...triggered.keys(), ...waiting.keys()]);
   for (const [node, arrived] of waiting) {
     if (ahead.has(node)) continue;
-    trigger(triggered, node, arrived.values());
+    trigger(triggered, node, [...arrived.values()]);
     waiting.delete(node);
   }
 }
@@ -211,8 +213,9 @@ export function unroll(
     const repeat = visitCounts[node]++;
     visits.push({ node, sources, needs, repeat, firstCall: calls.length, copies, isLast: false });
     if (verdict) visits[visit].verdict = verdict;
-    for (const copy of verdict?.made?.keys() ?? Array(copies).keys())
-      calls.push({ visit, copy, ...drawCall(nodes[node], inputs, settings, chance.at(CALL_STREAM)) });
+    for (let copy = 0; copy < allCopies; copy++)
+      if (copies === allCopies || verdict?.made?.has(copy))
+        calls.push(drawCall(nodes[node], visit, copy, inputs, settings, chance.at(CALL_STREAM)));
     return visit;
   }
 
@@ -220,8 +223,8 @@ export function unroll(
   function finishVisit(visit: number, triggered: Triggered): void {
     const { node, firstCall, copies } = visits[visit];
     // After rework, the node's output still includes the parts that were kept.
-    for (const { copy, output } of calls.slice(firstCall, firstCall + copies))
-      outputsByCopy[node][copy] = output;
+    for (let call = firstCall; call < firstCall + copies; call++)
+      outputsByCopy[node][calls[call].copy] = calls[call].output;
     outputs[node] = outputsByCopy[node].reduce((sum, output) => sum + output, 0);
     const rejection = results && takeRejection(nodes[node], taken, results, visit);
     const targets = rejection?.to ?? drawTargets(nodes[node], taken, chance.at(BRANCH_STREAM));
@@ -241,7 +244,8 @@ export function unroll(
     for (const visit of step) finishVisit(visit, triggered);
     if (workflow.joins === 'inclusive' && waitingJoins.size > 0) releaseJoins(nodes, waitingJoins, triggered);
     const previousStep = step;
-    step = Array.from(triggered, ([node, sources]) => addVisit(node, sources, previousStep));
+    step = [];
+    for (const [node, sources] of triggered) step.push(addVisit(node, sources, previousStep));
   }
   return { visits, calls };
 }
