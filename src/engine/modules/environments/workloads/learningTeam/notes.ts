@@ -67,12 +67,15 @@ export function learn(notes: Notes, rule: Values['rule'], agent: number, outcome
 function keepScore({ successes, tries }: Notes, page: number, outcome: Outcome): number {
   let best = NO_METHOD;
   let bestScore = MIN_SCORE;
+  const gain = outcome.isSuccess ? 1 : 0;
   for (let method = 0; method < METHODS; method++) {
     const cell = page * METHODS + method;
-    const isTried = method === outcome.method;
-    successes[cell] = RETENTION * successes[cell] + Number(isTried && outcome.isSuccess);
-    tries[cell] = RETENTION * tries[cell] + Number(isTried);
-    const score = (successes[cell] + PRIOR_SUCCESSES) / (tries[cell] + 1);
+    const tried = +(method === outcome.method);
+    const won = Math.fround(RETENTION * successes[cell] + tried * gain);
+    const played = Math.fround(RETENTION * tries[cell] + tried);
+    successes[cell] = won;
+    tries[cell] = played;
+    const score = (won + PRIOR_SUCCESSES) / (played + 1);
     if (score > bestScore) {
       best = method;
       bestScore = score;
