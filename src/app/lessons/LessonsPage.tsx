@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../document/links/fragment.ts';
 import { lessonLink, RESULTS_ID } from '../../teaching/lessons/links.ts';
@@ -9,6 +9,7 @@ import { replaceHash, type Route } from '../common/store/route.ts';
 import { PresenterBar } from '../share/PresenterTools.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { useAsync } from '../common/useAsync.ts';
+import { preloadCatalog, preloadRuns } from '../session/client.ts';
 import { LessonList } from './LessonList.tsx';
 import { TeacherNotes } from './TeacherNotes.tsx';
 import './lessons.css';
@@ -39,6 +40,13 @@ async function openWithAnswers({ id, page, answers }: OpenedLessonProps): Return
 function OpenedLesson(props: OpenedLessonProps): ReactNode {
   const { id, page, sharedCase } = props;
   const { value: opened, error } = useAsync(id, () => openWithAnswers(props));
+  const isPlayed = opened !== undefined && page !== 'notes';
+  // Nearly every step has a run. Its worker and the catalog load beside the player, and not after it.
+  useEffect(() => {
+    if (!isPlayed) return;
+    preloadRuns([]);
+    preloadCatalog();
+  }, [isPlayed]);
   if (error !== undefined) return <LessonList problem={`The lesson could not be opened. ${error}`} />;
   if (!opened)
     return (
