@@ -220,7 +220,6 @@ export const failureExamples: Example[] = defineExamples([
       pace: 10,
       duration: 800,
       window: 0,
-      seeds: 8,
     },
   },
 ]);

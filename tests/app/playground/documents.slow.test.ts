@@ -637,6 +637,17 @@ describe('background runs', () => {
     });
   });
 
+  it('give the first seed and then all, and no mean that further seeds would move', async () => {
+    const counts = new Set<number>();
+    const stop = controller.background.store.subscribe(({ runs }) => {
+      for (const { seeds, upToDateSeeds } of runs) counts.add(seeds.length).add(upToDateSeeds.length);
+    });
+    await controller.open({ ...document, pinned, view: { duration: 2, seeds: 4 } });
+    await finishAll();
+    stop();
+    expect([...counts]).toEqual([0, 1, 4]);
+  });
+
   it('show the earlier curves until they have caught up with an action', async () => {
     await controller.open({ ...document, view: { duration: 2, seeds: 2 } });
     const [{ seeds }] = await finishAll();

@@ -1,4 +1,4 @@
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { formatFigure } from '../../../src/document/format.ts';
 import {
   describeBefore,
@@ -6,6 +6,7 @@ import {
   describeSinceAction,
 } from '../../../src/app/playground/picture/paneFigure.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import { blankDocument } from '../../../src/document/presentation.ts';
 import { describeMetric } from '../../../src/engine/contract/metric.ts';
 import { stepsToLearn } from '../../../src/engine/modules/environments/rl/bandit/convergence.ts';
@@ -56,6 +57,50 @@ it('a mean over finished work does not say “so far”, as if it covered the wo
   const seeds = [{ metrics: [bill], series: level, seconds: 4, finished: false }];
   const snapshot = takeSnapshot({ document: card, runs: [{ seeds }], time: 4, horizon: 20 });
   expect(describePaneFigure(snapshot, 0, bill).measure).toBe('cost over finished tasks');
+});
+
+it('a mean over seeds says so, since the picture has only one of them', () => {
+  expect(read(card, [share, share, share])).toBe('30% requests missed so far over 3\u00a0runs');
+});
+
+it('the live figures and the time chart of storm follow the run on screen', () => {
+  const { document } = examples.find(({ id }) => id === 'storm') ?? expect.unreachable();
+  expect(document.view.seeds ?? 1).toBe(1);
+});
+
+describe('while every agent is down', () => {
+  const sinceStart: PlaygroundDocument = { ...plain, view: { window: 0 } };
+
+  /** `served` has the number of requests up to each second. */
+  function readWhileDown(document: PlaygroundDocument, served: number[]): string {
+    const alive = { id: 'world.alive', label: 'Agents up', unit: '', help: '' };
+    const totals = Float64Array.from(served.flatMap((count) => [count, NaN]));
+    const series = {
+      times,
+      values: Float64Array.from([...times].flatMap((time) => [30, time < 4 ? 1 : 0])),
+      totals: { ...share.totals, counts: totals, weights: totals },
+    };
+    const seeds = [{ metrics: [metric, alive], series, seconds: 4, finished: false }];
+    const snapshot = takeSnapshot({ document, runs: [{ seeds }], time: 4, horizon: 20 });
+    const { value, measure, absence } = describePaneFigure(snapshot, 0, metric);
+    return absence ?? `${value} ${measure}`;
+  }
+
+  it('a mean since the start outlasts a brief outage', () => {
+    expect(readWhileDown(sinceStart, [0, 10, 20, 30, 30])).toBe('30% requests missed so far');
+  });
+
+  it.each<[string, PlaygroundDocument, number[]]>([
+    ['a long outage', sinceStart, [0, 20, 20, 20, 20]],
+    [
+      'the user’s crash',
+      { ...sinceStart, commands: [{ time: 3, do: 'crash', agent: 0 }] },
+      [0, 10, 20, 30, 30],
+    ],
+    ['a recent value', plain, [0, 10, 20, 30, 30]],
+  ])('%s has no figure', (_name, document, served) => {
+    expect(readWhileDown(document, served)).toMatch(/^requests missed: every agent is down/);
+  });
 });
 
 it('a run that is catching up has no figure', () => {

@@ -10,6 +10,7 @@ import { findAction, nameAction } from '../../../document/settle.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import type { Figure } from '../../../findings/runs/figure.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
+import { defaultWindow } from '../../../findings/runs/trailingWindow.ts';
 import { capitalize, formatFigure, formatTime, isPlural } from '../../../document/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
@@ -22,7 +23,7 @@ const MIN_TREND = 0.05;
 export interface PaneFigure extends HeaderFigure {
   /** Whether `measure` ends with the value before the user's action. */
   hasBefore: boolean;
-  /** When the value holds, as `measure` says it: "now" or "so far". Empty for a duration, which may be long over. */
+  /** When the value holds, as `measure` says it: "now" or "so far over 8 runs". Empty for a duration, which may be long over. */
   period?: string;
   /** The id of the metric in the live line. */
   liveMetric?: string;
@@ -122,13 +123,24 @@ function readFigure(snapshot: Snapshot, run: number, { id }: MetricInfo): Figure
   return coversRun ? snapshot.readSoFar(run, id) : recent;
 }
 
+/**
+ * Whether every agent is down, so that a figure would show the work from before the crashes. A mean since the start
+ * stays true through a brief outage that the scenario itself causes.
+ */
+function isOutOfAction(snapshot: Snapshot, run: number, { id }: MetricInfo, { span }: Figure): boolean {
+  if (snapshot.read(run, 'world.alive').value !== 0) return false;
+  if (span?.seconds !== 0 || findActionIn(snapshot, run)) return true;
+  const hasRecentResults =
+    snapshot.readSoFar(run, id, snapshot.time - defaultWindow(snapshot.horizon)).count > 0;
+  return !hasRecentResults;
+}
+
 /** `run` is 0 for the current run. */
 export function describePaneFigure(snapshot: Snapshot, run: number, metric: MetricInfo): PaneFigure {
   const { document } = snapshot;
   const { scenario } = document.pinned[run - 1] ?? document;
   const figure = readFigure(snapshot, run, metric);
-  // A mean would still show the work from before the crashes.
-  const isDown = snapshot.read(run, 'world.alive').value === 0;
+  const isDown = isOutOfAction(snapshot, run, metric, figure);
   const isCatchingUp = snapshot.runs.at(run)?.isRecomputing;
   // Such a time, as "Time to full coverage", has no period, and its earlier reading only says when the user acted.
   const isStopwatch =
@@ -144,7 +156,10 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   const name = nameMetric(document, metric);
   // "276 steps per agent" needs its unit only once.
   const unit = isLogarithm || name.split(' ')[0] === metric.unit ? '' : metric.unit;
-  const period = isStopwatch || isCatchingUp ? '' : namePeriod(snapshot, figure, metric, hasBefore);
+  const moment = isStopwatch ? '' : namePeriod(snapshot, figure, metric, hasBefore);
+  // Without this, a mean would be taken for the value of the run in the picture.
+  const runs = figure.seeds > 1 ? `over ${figure.seeds}\u00a0runs` : '';
+  const period = isCatchingUp ? '' : `${moment} ${runs}`.trim();
   const words = [
     figure.value === 1 && metric.unit === '' ? nameOne(name) : name,
     isLogarithm && !name.includes('(log') && '(logarithm)',

@@ -3,6 +3,7 @@ import { withAgentNames } from '../../../session/agentNames.ts';
 import { listFailedCommands } from '../../../session/failedCommands.ts';
 import { Listeners } from '../../../session/listeners.ts';
 import type { LiveSession } from '../../../session/liveSession.ts';
+import { STEADY_SEEDS } from '../../store/backgroundRuns.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { keyOf } from '../../store/offScreen.ts';
 import type { Figure } from '../../../../findings/runs/figure.ts';
@@ -12,8 +13,6 @@ import { type RunInput, type Snapshot, takeSnapshot } from '../../../../findings
 const INTERVAL_MS = 300;
 /** A playing run trails the clock slightly. Up to this share of the time axis, it counts as up to date. */
 const MAX_LAG = 0.03;
-/** A mean over this many seeds is not provisional, even if more are to come. */
-const STEADY_SEEDS = 10;
 
 function readSession({ data }: LiveSession, time: number): RunInput['seeds'][number] {
   const { metrics, series } = data.recording;
