@@ -164,6 +164,25 @@ for (const id of sampled(['fedavg', 'bandit-strategies', 'large-gossip', 'crdts'
     expect(chart?.y).toBeGreaterThanOrEqual(Math.floor(bottom));
   });
 
+for (const id of ['strong-model', 'turned'])
+  test(`a phone keeps the basis of ${id}’s figure, and folds what its legend has no room for`, async ({
+    playground,
+    page,
+  }) => {
+    await playground.open(`playground?example=${id}`);
+    const legend = playground.view.getByRole('list', { name: 'Legend' }).first();
+    await expect(legend.locator('.viz-swatch').nth(3)).toBeVisible();
+    const entryCount = await legend.locator('.viz-swatch').count();
+    await page.setViewportSize({ width: 390, height: 664 });
+    await expect(page.locator('.playground-average').first()).toBeInViewport(whole);
+    const more = legend.getByRole('button', { name: /^\d+ more$/ });
+    await expect(more).toBeVisible();
+    for (const entry of await legend.getByRole('listitem').all())
+      await expect(entry).toBeInViewport({ ratio: 0.9 });
+    await more.click();
+    await expect(legend.locator('.viz-swatch').nth(entryCount - 1)).toBeVisible();
+  });
+
 test('a curve against steps holds still while the runs play', { tag: '@all' }, async ({
   playground,
   page,

@@ -1,10 +1,13 @@
-import { memo, type ReactNode } from 'react';
+import { memo, type ReactNode, useLayoutEffect, useState } from 'react';
 import { drawSwatch, type LegendItem, SWATCH_HEIGHT, swatchWidth } from './draw/legend.ts';
 import { agentLook } from './draw/palette.ts';
 import { drawSvg } from './draw/svgSurface.ts';
 import { usePalette } from './usePalette.ts';
 import { Menu } from '../../common/Menu.tsx';
 import './drawing.css';
+
+/** The pixels by which a line's content may stick out of it. A further line is much higher. */
+const MAX_OVERHANG = 6;
 
 /** Views rebuild their legend items on every frame, so props are compared by value. */
 const equalByValue = (a: object, b: object): boolean => JSON.stringify(a) === JSON.stringify(b);
@@ -35,44 +38,77 @@ interface LegendProps {
   note?: string;
   /** What a tap does. Only a screen without hover shows it. */
   hint?: string;
-  /** Entries that are kept behind a button, and its label. */
-  folded?: { label: string; items: readonly LegendItem[] };
+  /** Entries that are kept behind a button. */
+  folded?: readonly LegendItem[];
 }
 
-/** A narrow page has the legend in one or two lines. If that scrolls, the keyboard must reach it. */
-function focusIfScrolling(list: HTMLElement): () => void {
-  const observer = new ResizeObserver(() => {
-    if (list.scrollWidth > list.clientWidth || list.scrollHeight > list.clientHeight + 1) list.tabIndex = 0;
-    else list.removeAttribute('tabindex');
-  });
-  observer.observe(list);
-  return () => observer.disconnect();
+/** Whether a style sheet limits the list's height, and an entry lies beyond that. */
+const isCutOff = (list: HTMLElement): boolean =>
+  getComputedStyle(list).overflowY === 'hidden' && list.scrollHeight > list.clientHeight + MAX_OVERHANG;
+
+/** How many of a list's last entries must go for the others to fit. It starts again from 0 when `content` changes. */
+function useOverflowCount(list: HTMLElement | null, content: string, limit: number): number {
+  const [room, setRoom] = useState('');
+  const [overflow, setOverflow] = useState({ key: '', count: 0 });
+  const key = `${room} ${content}`;
+  const count = overflow.key === key ? overflow.count : 0;
+  useLayoutEffect(() => {
+    if (!list) return undefined;
+    const observer = new ResizeObserver(() => setRoom(`${list.clientWidth}×${list.clientHeight}`));
+    observer.observe(list);
+    return () => observer.disconnect();
+  }, [list]);
+  // Each round takes one entry away, all before the browser paints.
+  useLayoutEffect(() => {
+    if (list && count < limit && isCutOff(list)) setOverflow({ key, count: count + 1 });
+  }, [list, key, count, limit]);
+  return count;
 }
 
-export const Legend = memo(function LegendList({ items, note, hint, folded }: LegendProps): ReactNode {
-  if (items.length === 0 && !note && !folded) return null;
+const listEntries = (items: readonly LegendItem[]): ReactNode[] =>
+  items.map((item, i) => (
+    <li key={`${i} ${item.mark}`} title={item.help}>
+      <Swatch item={item} />
+      <EntryLabel label={item.label} />
+    </li>
+  ));
+
+/** Where its height is limited, as on a phone, whatever does not fit joins the folded entries. */
+export const Legend = memo(function LegendList(props: LegendProps): ReactNode {
+  const { items, note, hint, folded = [] } = props;
+  const [list, setList] = useState<HTMLElement | null>(null);
+  const remarks = [
+    hint && (
+      <li key="hint" className="viz-legend-hint">
+        {hint}
+      </li>
+    ),
+    note && (
+      <li key="note" className="muted">
+        {note}
+      </li>
+    ),
+  ].filter(Boolean);
+  const total = items.length + remarks.length;
+  const content = JSON.stringify([items.map(({ label }) => label), note, hint, folded.length]);
+  const fitting = total - useOverflowCount(list, content, total);
+  if (total + folded.length === 0) return null;
+  const rest = [...items.slice(fitting), ...folded];
+  const fittingRemarks = Math.max(0, fitting - items.length);
   return (
-    // New entries can make it scroll without resizing it, so each render observes it afresh.
-    <ul
-      ref={(list) => (list ? focusIfScrolling(list) : undefined)}
-      className="viz-legend"
-      aria-label="Legend"
-    >
-      {items.map((item, i) => (
-        <li key={`${i} ${item.mark}`} title={item.help}>
-          <Swatch item={item} />
-          <EntryLabel label={item.label} />
-        </li>
-      ))}
-      {folded && (
+    <ul ref={setList} className="viz-legend" aria-label="Legend">
+      {listEntries(items.slice(0, fitting))}
+      {(rest.length > 0 || fitting < total) && (
         <li>
-          <Menu label={folded.label} className="link">
-            <LegendList items={folded.items} />
+          <Menu label={rest.length > 0 ? `${rest.length} more` : 'Note'} className="link">
+            <ul className="viz-legend" aria-label="Legend">
+              {listEntries(rest)}
+              {remarks.slice(fittingRemarks)}
+            </ul>
           </Menu>
         </li>
       )}
-      {hint && <li className="viz-legend-hint">{hint}</li>}
-      {note && <li className="muted">{note}</li>}
+      {remarks.slice(0, fittingRemarks)}
     </ul>
   );
 }, equalByValue);

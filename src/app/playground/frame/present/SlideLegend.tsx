@@ -24,10 +24,9 @@ export function SlideLegendScope({
 function Entries({ store }: { store: LegendStore }): ReactNode {
   const { items, note } = useMergedLegend(store);
   const { shown, rest } = splitSlideLegend(items);
-  const folded = rest.length > 0 ? { label: `${rest.length} more`, items: rest } : undefined;
   return (
     <div className="present-legend">
-      <Legend items={shown} note={note} folded={folded} />
+      <Legend items={shown} note={note} folded={rest} />
     </div>
   );
 }
