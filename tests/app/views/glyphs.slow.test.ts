@@ -7,6 +7,9 @@ import { nodeChannels } from '../../../src/app/views/drawing/draw/channels.ts';
 import { findStrips } from '../../../src/app/views/network/draw/drawStrips.ts';
 import { ChannelScale, uniformColours } from '../../../src/app/views/drawing/draw/encoding.ts';
 import { findGlyph, formatGlyphNumber, glyphReading } from '../../../src/app/views/network/draw/glyphs.ts';
+import { textBox } from '../../../src/app/views/drawing/draw/labels.ts';
+import { overlaps } from '../../../src/app/views/drawing/draw/surface.ts';
+import { drawNodes } from '../../../src/app/views/network/draw/drawNodes.ts';
 import { drawNetwork } from '../../../src/app/views/network/draw/painter.ts';
 import { pointOnEdge } from '../../../src/app/views/network/draw/projection.ts';
 import { drive, gossip, raft } from '../session/helpers.ts';
@@ -187,6 +190,23 @@ describe('pictures of a mechanism', () => {
     const { frame, summary } = show(raft, 0, [], { callout: { agent: 0, text: 'Times out first' } });
     expect(capture((surface) => drawNetwork(surface, frame)).words).toContain('Times out first');
     expect(summary.description).toContain('Times out first');
+  });
+
+  it.each([0, 1, 2, 3, 4])('keeps a callout at agent %d off the logs, nodes and labels', (agent) => {
+    const callout = { agent, text: `Agent ${agent} is elected leader for term 2.` };
+    function draw(room: { width: number; height: number }) {
+      const { frame } = show(exampleScenario('raft'), 0.5, [], { callout }, room);
+      const taken = capture((surface) => drawNodes(surface, frame)).result;
+      const { length } = capture((surface) => drawNetwork(surface, { ...frame, callout: undefined })).texts;
+      const lines = capture((surface) => drawNetwork(surface, frame)).texts.slice(length);
+      const boxes = lines.map(({ text, x, y, size }) => textBox(text, x, y, { size, bold: true, fill: '' }));
+      return {
+        text: lines.map(({ text }) => text).join(' '),
+        covered: taken.filter((area) => boxes.some((box) => overlaps(area, box))),
+      };
+    }
+    expect(draw({ width: 640, height: 440 })).toEqual({ text: callout.text, covered: [] });
+    expect(draw({ width: 358, height: 170 }).covered).toEqual([]);
   });
 
   it('gives equal values equal colours within a group of scales', () => {

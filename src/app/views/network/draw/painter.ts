@@ -18,8 +18,8 @@ const EXPORT_RATIO = 2;
 /** Drawing this many agents with their links takes less time than copying two cached layers. */
 const MAX_UNCACHED_AGENTS = 12;
 
-/** The labels that change with time, in the room that nodes and names have not `taken`. */
-function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[]): void {
+/** The labels that change with time, in the room that nodes and names have not `taken`. Returns all taken areas. */
+function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[]): readonly Rect[] {
   const { width, height } = frame.projection;
   const placer = new LabelPlacer(surface, { x: 0, y: 0, width, height });
   for (const area of taken) placer.reserve(area);
@@ -27,15 +27,16 @@ function drawLabels(surface: Surface, frame: NetworkFrame, taken: readonly Rect[
   drawSideLabels(placer, frame);
   if (!frame.pixels) drawEnlarged(surface, placer, frame);
   drawMessageNames(placer, frame);
+  return placer.taken;
 }
 
 /** What lies on top of the graph, however that was drawn. */
-function drawOverlays(surface: Surface, frame: NetworkFrame): void {
+function drawOverlays(surface: Surface, frame: NetworkFrame, taken: readonly Rect[] = []): void {
   drawSenders(surface, frame);
   drawHighlights(surface, frame);
   drawTags(surface, frame);
   drawNetworkChain(surface, frame);
-  drawCallout(surface, frame);
+  drawCallout(surface, frame, taken);
 }
 
 /**
@@ -61,15 +62,15 @@ export class NetworkPainter {
       surface.ctx.putImageData(raster.render(frame), 0, 0);
       drawAddedLinks(surface, frame);
       drawChangedLinks(surface, frame);
+      drawOverlays(surface, frame);
     } else {
       const taken = this.updateLayers(frame, ratio);
       // Messages pass under nodes and names, so that these stay legible.
       surface.copy(this.edgeLayer, 'copy');
       drawMessages(surface, frame);
       surface.copy(this.nodeLayer);
-      drawLabels(surface, frame, taken);
+      drawOverlays(surface, frame, drawLabels(surface, frame, taken));
     }
-    drawOverlays(surface, frame);
   }
 
   /** Paints off screen and places the result on a surface. */
@@ -112,6 +113,5 @@ export function drawNetwork(surface: Surface, frame: NetworkFrame): void {
   if (usesRaster(frame.projection)) return new NetworkPainter().paintImage(surface, frame);
   drawEdges(surface, frame);
   drawMessages(surface, frame);
-  drawLabels(surface, frame, drawNodes(surface, frame));
-  drawOverlays(surface, frame);
+  drawOverlays(surface, frame, drawLabels(surface, frame, drawNodes(surface, frame)));
 }
