@@ -400,3 +400,15 @@ it('the columns of a small group are lower than those of a large one', () => {
   };
   expect(heightFor(2)).toBeLessThan(heightFor(30) / 2);
 });
+
+it('compared schedules put one time at one place, whatever their lanes are called', () => {
+  const withLane = (name: string): ScheduleScene => ({
+    ...schedule(8),
+    schedules: [{ ...schedule(8).schedules[0], lanes: [{ name }] }],
+  });
+  const [short, long] = [withLane('A'), withLane('Coordinator')];
+  const findFinish = (own: Scene, other: Scene) =>
+    draw([own], [other]).texts.find(({ text }) => text.startsWith('Finished'))?.x;
+  expect(findFinish(short, long)).toBeGreaterThan(0);
+  expect(findFinish(short, long)).toBe(findFinish(long, short));
+});

@@ -2,7 +2,7 @@
  * Draws the Gantt charts of a schedule scene. Each has a lane of bars for each resource, and may have flights:
  * arrows for messages between two lanes.
  */
-import { max, pairs, sort, sum } from 'd3';
+import { max, min, pairs, sort, sum } from 'd3';
 import type { Schedule, ScheduleScene } from '../../../../engine/contract/scene.ts';
 import { drawXAxis } from '../../charts/draw/draw.ts';
 import { X_AXIS_HEIGHT } from '../../charts/draw/layout.ts';
@@ -246,9 +246,9 @@ function drawFinish(
   surface.text(text, centre, top - HEADER_HEIGHT / 2 - 1, { ...style, anchor: 'middle' });
 }
 
-/** The area to the right of the lanes' names and above the time axis. */
-function layOutPlot({ schedules }: ScheduleScene, rect: Rect): Rect {
-  const allLanes = schedules.flatMap(({ lanes }) => lanes);
+/** The area above the time axis, and to the right of the lanes' names in all the `scenes`. */
+function layOutPlot(scenes: readonly ScheduleScene[], rect: Rect): Rect {
+  const allLanes = scenes.flatMap(({ schedules }) => schedules.flatMap(({ lanes }) => lanes));
   const widestName =
     max(allLanes, ({ name, label = name, isSummary }) => textWidth(label, { bold: isSummary })) ?? 0;
   const left = Math.min(widestName, Math.max(MIN_NAME_ROOM, 0.25 * rect.width)) + 8;
@@ -270,9 +270,10 @@ function drawSchedules(
   const { schedules } = scene;
   // Compared runs share the time axis.
   const [, ...comparedScenes] = counterparts(context, scene);
-  const range = { from: scene.start ?? 0, to: max([scene, ...comparedScenes], endOf) ?? 1 };
+  const all = [scene, ...comparedScenes];
+  const range = { from: min(all, ({ start = 0 }) => start) ?? 0, to: max(all, endOf) ?? 1 };
   const other = context.peers?.length === 2 ? comparedScenes.at(0)?.schedules.at(0) : undefined;
-  const plot = layOutPlot(scene, rect);
+  const plot = layOutPlot(all, rect);
   const ticks = timeTicks(range, plot);
   const laneCount = sum(schedules, countLanes);
   const laneHeight = Math.max(0.5, (plot.height - HEADER_HEIGHT * schedules.length) / laneCount);
