@@ -60,6 +60,7 @@ function useOverflowCount(list: HTMLElement | null, content: string, limit: numb
   }, [list]);
   // Each round takes one entry away, all before the browser paints.
   useLayoutEffect(() => {
+    // oxlint-disable-next-line react/set-state-in-effect -- only the laid-out list tells what fits
     if (list && count < limit && isCutOff(list)) setOverflow({ key, count: count + 1 });
   }, [list, key, count, limit]);
   return count;
