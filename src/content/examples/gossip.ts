@@ -38,7 +38,7 @@ function wordDetection({ current, at, general, hasOtherSettings }: CardFinding):
   if (hasOtherSettings) return general;
   const alarms = current.now.metric(FALSE_SUSPICIONS);
   const growth = doublingFactor(current) < SLIGHT && ' A larger group takes hardly longer.';
-  return say`Among ${sizeOf(at, 'member')}, the first suspects a crash after ${formatSeconds(current.now.mean)} on average${alarms >= 1 && `, amid ${count(alarms, 'false alarm')}`}.${growth}`;
+  return say`Among ${sizeOf(at, 'member')}, the first suspicion comes ${formatSeconds(current.now.mean)} after a crash on average${alarms >= 1 && `, amid ${count(alarms, 'false alarm')}`}.${growth}`;
 }
 
 /** The curve has a target for agreement only if the estimates can reach the true average. Otherwise it plots their error. */

@@ -329,7 +329,7 @@ it('SWIM’s rings end with the last member, however soon it knows', () => {
   };
   const [scene] = look('swim', 4, 0, changes).ofKind('plot');
   expect(Math.max(...scene.points.map(({ at }) => Math.hypot(...at)))).toBeCloseTo(1);
-  expect(readTexts(scene).at(-2)).toMatch(/^Gossip: \d+ ms$/);
+  expect(readTexts(scene).at(-2)).toMatch(/^0\.\d+–0\.\d\d s: until all suspect$/);
 });
 
 it('SWIM keeps the seats until a crash is noticed, and names each crash', () => {
@@ -351,7 +351,10 @@ it('SWIM names no way of spreading before a member was told', () => {
     groups: Array.from({ length: 12 }, (_, agent) => agent),
   };
   const [scene] = look('swim', 12, 0, { network }, [cutOff]).ofKind('plot');
-  expect([listRibbons(scene), readTexts(scene)[1]]).toEqual([[], 'Noticed']);
+  expect([listRibbons(scene), readTexts(scene)[1]]).toEqual([
+    [],
+    expect.stringMatching(/^From [\d.]+ s: suspected$/),
+  ]);
 });
 
 it('SWIM’s tree says when each member learned of the crash, starting at the detection time', () => {
@@ -364,10 +367,16 @@ it('SWIM’s tree says when each member learned of the crash, starting at the de
   const [first, last] = [delays[0], delays[10]];
   expect(first).toBeCloseTo(run.metrics['protocol.detection'], 1);
   expect(readTexts(scene)).toEqual([
-    `Unnoticed: ${Number(first.toFixed(1))} s`,
-    `Gossip: ${(last - first).toFixed(1)} s`,
+    `0–${Number(first.toFixed(1))} s: unnoticed`,
+    `${Number(first.toFixed(1))}–${last.toFixed(1)} s: until all suspect`,
     'Agent 11',
   ]);
+  // Declaring the member dead takes longer than suspecting it, so the status must say which it times.
+  const declared = run.metrics['protocol.dissemination'];
+  expect(declared).toBeGreaterThan(last);
+  expect(run.world.notes.at(-1)?.text).toBe(
+    `All running agents have declared agent 11 dead, ${declared.toFixed(1)} s after it crashed.`,
+  );
   // The crash is at 2 s.
   const awareAfterNineSeconds = look('swim', 11).metrics['protocol.aware'];
   expect((100 * delays.filter((delay) => delay < 9).length) / 11).toBeCloseTo(awareAfterNineSeconds);

@@ -50,11 +50,10 @@ interface NewsTree {
 }
 
 interface Phase {
-  name: string;
+  label: string;
   from: number;
   to: number;
   style: SceneStyle;
-  isOver: boolean;
 }
 
 /** `turn` runs clockwise from 0 to 1, starting at the top. */
@@ -265,18 +264,16 @@ function drawEdges({ parents }: NewsTree, places: ReadonlyMap<number, Place>): P
 function listPhases({ crashed, parents, delays }: NewsTree, end: number, doAllKnow: boolean): Phase[] {
   if (crashed === NO_AGENT) return [];
   const wasAnyTold = [...parents.values()].some((parent) => parent !== crashed);
-  // Until all know, gossip may be in flight.
-  const nameIfUntold = doAllKnow ? 'More pings' : 'Noticed';
   const noticed = Math.min(end, ...[...parents.keys()].map((agent) => delays.get(agent) ?? end));
+  const [first, last] = [noticed, end].map((seconds) => Number(seconds.toFixed(seconds < 1 ? 2 : 1)));
+  // The end of a phase that goes on would change too quickly to be read.
+  const silence = parents.size > 0 ? `0–${first} s: unnoticed` : 'From 0 s: unnoticed';
+  const spread = doAllKnow
+    ? `${first}–${last} s: until all suspect`
+    : `From ${first} s: ${wasAnyTold ? 'gossip' : 'suspected'}`;
   return [
-    { name: 'Unnoticed', from: 0, to: noticed, style: UNNOTICED, isOver: parents.size > 0 },
-    {
-      name: wasAnyTold ? 'Gossip' : nameIfUntold,
-      from: noticed,
-      to: end,
-      style: SPREADING,
-      isOver: doAllKnow,
-    },
+    { label: silence, from: 0, to: noticed, style: UNNOTICED },
+    { label: spread, from: noticed, to: end, style: SPREADING },
   ].filter(({ from, to }) => to > from);
 }
 
@@ -290,9 +287,8 @@ function shadePhase({ from, to, style }: Phase, end: number): PlotLine {
   return { positions: [...outer, ...inner.toReversed()], style, look: 'area' };
 }
 
-function labelPhase({ name, from, to, isOver }: Phase, end: number): Landmark[] {
+function labelPhase({ label, from, to }: Phase, end: number): Landmark[] {
   const [inner, outer] = [toRadius(from, end), toRadius(to, end)];
   if (outer - inner < MIN_LABELLED_WIDTH) return [];
-  const text = isOver ? `${name}: ${formatQuantity(to - from, 's', 2)}` : name;
-  return [{ at: [0, (inner + outer) / 2], text, colour: 'ink', isLarge: true }];
+  return [{ at: [0, (inner + outer) / 2], text: label, colour: 'ink', isLarge: true }];
 }

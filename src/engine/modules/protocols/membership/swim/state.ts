@@ -232,7 +232,7 @@ function recordDetection(state: SwimState, host: Host, member: number): void {
   addDelay(state.counts.disseminationTime, secondsSinceCrash);
   host.note(
     'known dead',
-    `All running agents know that agent ${member} is down, ${formatQuantity(secondsSinceCrash, 's')} after it crashed.`,
+    `All running agents have declared agent ${member} dead, ${formatQuantity(secondsSinceCrash, 's')} after it crashed.`,
     member,
   );
 }
