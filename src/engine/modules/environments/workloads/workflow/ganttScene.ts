@@ -5,7 +5,15 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Schedule, ScheduleScene } from '../../../../contract/scene.ts';
 import { copyStyles, countCopies } from '../../../../contract/workflowPicture.ts';
-import { describeMoment, isWaitAtLimit, type Moment, momentOf, nodeOfCall, stateOf } from './moment.ts';
+import {
+  describeMoment,
+  isWaitAtLimit,
+  isWrong,
+  type Moment,
+  momentOf,
+  nodeOfCall,
+  stateOf,
+} from './moment.ts';
 import { copiesOf, nameCopy, type Plan, type PlannedNode } from './plan.ts';
 import type { Span } from './provider.ts';
 import type { WorkflowState } from './state.ts';
@@ -81,11 +89,12 @@ function listBars(moment: Moment, laneOf: (call: number) => number): Bar[] {
     const { call, from, to } = span;
     const copyState = stateOf(span, time);
     const isCritical = copyState === 'done' && criticalCalls.has(call);
+    const style = copyStyles[isCritical ? 'critical' : copyState];
     return {
       lane: laneOf(call),
       from,
       to: Math.min(to, time),
-      style: copyStyles[isCritical ? 'critical' : copyState],
+      style: copyState === 'done' && isWrong(run, call) ? copyStyles.wrong : style,
       text: isCritical && heldUpVisits.has(run.calls[call].visit) ? 'slowest' : undefined,
     };
   });

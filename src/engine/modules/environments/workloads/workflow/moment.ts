@@ -56,6 +56,10 @@ export const isWaitAtLimit = ({ kind }: Span): boolean => kind === 'queued' || k
 /** The index in the plan of the node that makes a call. */
 export const nodeOfCall = ({ visits, calls }: Run, call: number): number => visits[calls[call].visit].node;
 
+/** Whether a call's result is wrong. Only a node with an accuracy has such results. */
+export const isWrong = ({ visits, calls }: Run, call: number): boolean =>
+  visits[calls[call].visit].verdict?.made?.get(calls[call].copy) ?? false;
+
 export function describeEnding({ hasFailed, outcome }: Run): string {
   if (outcome) return outcome === 'right' ? 'is right' : 'is wrong';
   return hasFailed ? 'failed' : 'finished';

@@ -20,6 +20,7 @@ import {
   describeEnding,
   describeMoment,
   isWaitAtLimit,
+  isWrong,
   type Moment,
   momentOf,
   nodeOfCall,
@@ -126,14 +127,14 @@ function describeCopy(moment: Moment, calls: readonly number[], histories: CallH
   const latest = calls.at(-1);
   if (latest === undefined) return { state: 'idle' };
   const pictured = describeCall(moment, latest, histories);
-  const verdictOf = (call: number) => run.visits[run.calls[call].visit].verdict;
-  const isWrong = (call: number) => verdictOf(call)?.made?.get(run.calls[call].copy);
-  const { made, rejects } = verdictOf(latest) ?? {};
+  const { made, rejects } = run.visits[run.calls[latest].visit].verdict ?? {};
   const isDone = pictured.state === 'done';
   if (!made) return isDone && rejects !== undefined ? { ...pictured, rejects } : pictured;
   const hasCheck = run.visits.some(({ verdict }) => verdict?.rejects);
-  const redone = hasCheck ? calls.slice(0, -1).map((call) => (isWrong(call) ? 'caught' : 'doubted')) : [];
-  return { ...pictured, redone, ...(isDone && { result: isWrong(latest) ? 'wrong' : 'right' }) };
+  const redone = hasCheck
+    ? calls.slice(0, -1).map((call) => (isWrong(run, call) ? 'caught' : 'doubted'))
+    : [];
+  return { ...pictured, redone, ...(isDone && { result: isWrong(run, latest) ? 'wrong' : 'right' }) };
 }
 
 function describeCall(
