@@ -34,7 +34,7 @@ export const attemptExamples: Example[] = defineExamples([
     title: 'Many cheap attempts or one strong one',
     question: 'A cheap model many times, or a strong one once?',
     description:
-      'GPT-3.5 (cheap) and GPT-4 (strong) answer questions about code. Their error rates are measured; prices are assumed.',
+      'A cascade asks GPT-4 (strong) only if two answers of GPT-3.5 (cheap) differ. Error rates are measured, prices assumed.',
     summary:
       'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. At these prices, a cascade gets most of the gain for less.',
     answer: {

@@ -54,7 +54,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Raft’s Figure 8: a majority is not enough',
     question: 'Is an entry safe once a majority has it?',
     description:
-      'A script cuts off and crashes leaders, which leaves rival entries. Nobody votes for a log older than its own.',
+      'A term is a numbered period with one leader. Entries carry their term, and nobody votes for a log older than its own.',
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     answer: {

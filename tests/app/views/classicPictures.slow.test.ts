@@ -1,4 +1,4 @@
-import { mean } from 'd3';
+import { mean, range } from 'd3';
 import { expect, it } from 'vitest';
 import type {
   BarsScene,
@@ -84,6 +84,43 @@ it('Figure 8 has a caption before the majority, and rings the entry that is then
   expect(listServers(1.35, 'Newer entry')).toEqual([0]);
   expect(listServers(1.5, 'Overwritten')).toEqual([0, 1, 2]);
   expect(listServers(1.5, 'Reached a majority')).toEqual([0, 1, 2]);
+});
+
+it('Figure 8 rings the newer entry only where it has reached a majority', () => {
+  const listMarks = (run: number) =>
+    (look('raft-figure-8', 1.12, run).scene as MatrixScene).rows.flatMap(({ cells }) =>
+      cells.filter((cell) => cell?.style?.label === 'Newer entry').map((cell) => cell?.mark),
+    );
+  expect(listMarks(0)).toEqual([undefined]);
+  expect(listMarks(1)).toEqual(Array(3).fill('Reached a majority'));
+});
+
+it('a workflow’s Gantt chart marks the wrong results that its graph shows', () => {
+  const counts = range(10, 200, 10).map((time) => {
+    const [{ nodes }, { schedules }] = look('strong-model', time).scenes as [WorkflowScene, ScheduleScene];
+    const results = nodes.flatMap(({ copies }) =>
+      copies.flatMap(({ result, redone = [] }) => [result, ...redone]),
+    );
+    return {
+      inGraph: results.filter((result) => result === 'wrong' || result === 'caught').length,
+      inChart: schedules[0].bars.filter(({ style }) => style.label === 'Wrong').length,
+    };
+  });
+  expect(counts.some(({ inGraph }) => inGraph > 0)).toBe(true);
+  expect(counts.filter(({ inGraph, inChart }) => inGraph !== inChart)).toEqual([]);
+});
+
+it('no message crosses the balance of the selfish workers', () => {
+  expect(look('incentives', 30).scenes.find(({ label }) => label === 'Each worker’s effort')).toSatisfy(
+    (scene) => scene.kind === 'plot' && !scene.showsMessages,
+  );
+});
+
+it.each([
+  ['raft-figure-8', /^A term is /],
+  ['cheap-or-strong', /^A cascade asks /],
+])('%s explains the word that its picture relies on', (id, explanation) => {
+  expect(examples.find((example) => example.id === id)?.description).toMatch(explanation);
 });
 
 it('the merged stack has a tile for each update, and the single total loses one side’s partitioned ones', () => {

@@ -182,7 +182,6 @@ export function effortScenes(
     caption: workers.length > MAX_DISCS ? `the first ${MAX_DISCS} of ${workers.length}` : undefined,
     main: true,
     isLabelled: true,
-    showsMessages: true,
     data: [
       ...payoff.bars.map(({ label, value }) => ({
         Quantity: `Hard work ${label.toLowerCase()} (points)`,

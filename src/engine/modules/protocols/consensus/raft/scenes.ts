@@ -113,7 +113,10 @@ function createCell(
     };
   if (contest) {
     const part = styleByPart(contest, index, term);
-    return { style: part, text: `${termPrefix}${term}`, mark: part === OLD_ENTRY ? ON_MAJORITY : undefined };
+    // Whether the newer entry reaches a majority too decides the old one's fate.
+    const hasReachedMajority =
+      part === OLD_ENTRY || (part === NEWER_ENTRY && 2 * countCopies(state, index, term) > servers.length);
+    return { style: part, text: `${termPrefix}${term}`, mark: hasReachedMajority ? ON_MAJORITY : undefined };
   }
   // Terms are left out only while there is one, whose no-op is the first entry.
   const commandText = isCommitted ? '✓' : undefined;
