@@ -4,8 +4,10 @@ import { runStudy, type RunStudyOptions } from '../../analysis/studies/runStudy.
 import type { Progress } from '../../analysis/studies/progress.ts';
 import type { Point } from '../../analysis/studies/point.ts';
 import type { Study } from '../../analysis/studies/study.ts';
-import type { Runner, Thread } from '../../analysis/studies/thread.ts';
+import type { Runner } from '../../analysis/studies/thread.ts';
+import type { Scenario } from '../../engine/contract/scenario.ts';
 import { WorkerConnection, WorkerStoppedError } from './connection.ts';
+import type { StudyThread } from './thread.ts';
 
 const MAX_CACHED_STUDIES = 64;
 /** Workers that have not returned this long after a cancellation are terminated. */
@@ -21,7 +23,7 @@ export interface PoolOptions {
 }
 
 /** Queues a second slice behind each, so that the worker does not stand idle while the page is drawing. */
-const withSecondSlice = (thread: Remote<Thread>): Runner => ({
+const withSecondSlice = (thread: Remote<StudyThread>): Runner => ({
   open: (id, study) => thread.open(id, study),
   plan: (id, milliseconds) => thread.plan(id, milliseconds),
   close: (id) => thread.close(id),
@@ -34,7 +36,7 @@ const withSecondSlice = (thread: Remote<Thread>): Runner => ({
 
 /** Runs studies on workers that start on demand. A cancelled study resumes where it stopped. */
 export class StudyPool {
-  private connections: WorkerConnection<Thread>[] = [];
+  private connections: WorkerConnection<StudyThread>[] = [];
   private readonly cache = new Map<string, Progress>();
   private readonly start: () => Worker;
   private readonly size: number;
@@ -85,6 +87,12 @@ export class StudyPool {
     if (this.connections.some(({ isClosed }) => isClosed)) this.close();
     while (this.connections.length < count) this.connections.push(new WorkerConnection(this.start()));
     this.restartIdleTimer();
+  }
+
+  /** Also has the workers load the code of a scenario. Its study reports a failure. */
+  preload(scenario: Scenario): void {
+    this.connect();
+    for (const one of this.connections) one.guard(one.remote.loadCodeFor(scenario)).catch(() => undefined);
   }
 
   private restartIdleTimer(): void {

@@ -5,7 +5,7 @@ import { START } from '../../../../engine/contract/workflow.ts';
 import { ALL_NODES, KEEP, withNodeKinds } from '../../../../input/workflow/nodeKinds.ts';
 import { announce } from '../../../common/store/announce.ts';
 import { showError } from '../../../common/store/errors.ts';
-import { preloadWorkers } from '../../../results/workers.ts';
+import { preloadWorkersFor } from '../../../results/workers.ts';
 import { useController, usePlayground } from '../../context.ts';
 import { RoleRow } from './RoleRow.tsx';
 import { editWorkflow, readWorkflow } from './store/editing.ts';
@@ -43,6 +43,9 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
   const names = Object.keys(workflow.nodes).filter((name) => name !== START || hasStartRow);
   const assumedCount = names.filter((name) => workflow.nodes[name].assumed?.includes('kind')).length;
 
+  // No results ship for an edited workflow.
+  const preload = (): void => preloadWorkersFor(scenario);
+
   function confirmKinds(): void {
     editWorkflow(controller, (latest) => withNodeKinds(latest, { [ALL_NODES]: KEEP }))
       .then(() => announce('All nodes: confirmed.'))
@@ -52,8 +55,8 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
 
   return (
     <details ref={table} className="roles" open={!isFolded}>
-      <summary>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
-      <div className="roles-rows" onFocus={preloadWorkers}>
+      <summary onClick={preload}>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
+      <div className="roles-rows" onFocus={preload}>
         <div className="role-line roles-heading" aria-hidden>
           <span>Role</span>
           <span>Time</span>
