@@ -20,13 +20,13 @@ test('opening the panel downloads no module, and at most 150 kB in ten requests'
 }) => {
   const requested: string[] = [];
   page.context().on('request', (request) => requested.push(new URL(request.url()).pathname));
-  /** Downloads in the background begin whenever the page is idle. */
+  /** Downloads in the background begin once the network has been quiet for a moment. */
   async function takeRequests(): Promise<string[]> {
     let count: number;
     do {
       count = requested.length;
       await page.evaluate(
-        () => new Promise((resolve) => requestIdleCallback(() => setTimeout(resolve, 2000))),
+        () => new Promise((resolve) => setTimeout(resolve, 3000)),
       );
     } while (requested.length > count);
     return requested.splice(0);
@@ -109,3 +109,22 @@ for (const [example, family, editor] of [
       await expect(playground.button('Done editing')).toBeHidden();
     }
   });
+
+test('a phone closes the panel for an editor', { tag: '@all' }, async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await openPanel(playground, 'q-learning');
+  await unfold(page, 'Task');
+  await group(page, 'Task').getByRole('button', { name: 'Edit map' }).click();
+  await expect(playground.button('Done editing')).toBeVisible();
+  await expect(headings(page)).toHaveCount(0);
+});
+
+test('no menu offers faults to a task on which none can act', { tag: '@all' }, async ({
+  playground,
+  page,
+}) => {
+  await openPanel(playground, 'rate-limit');
+  await expect(group(page, 'Task')).toBeVisible();
+  await expect(playground.picker('Add fault')).toHaveCount(0);
+  await expect(playground.picker('Add mitigation')).toHaveCount(0);
+});

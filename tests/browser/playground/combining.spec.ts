@@ -15,23 +15,17 @@ async function pick(playground: PlaygroundDriver, family: string, id: string): P
   await playground.settle();
 }
 
-test.beforeEach(async ({ playground }) => {
-  await playground.openExample('raft');
-  await playground.click('New scenario');
-});
-
 test('a sharing learner gets gossip, a fault and a mitigation', async ({ playground }) => {
-  await pick(playground, 'Learner', 'q-learning');
-  await pick(playground, 'Protocol', 'gossip');
-  await expect(playground.picker('Learner')).toHaveValue('q-learning');
-  await expect(playground.picker('Protocol').locator('[value=raft]')).toHaveAttribute(
-    'data-note',
-    /^Replaces this system/,
-  );
+  await playground.openExample('q-learning');
+  await playground.click('All parameters');
+  await playground.button(/^Not used here/).click();
   const note = group(playground, 'Protocol').getByRole('note');
   await expect(note).toContainText('set “Sharing” under Learner');
   await playground.picker('Sharing').selectOption('policy');
   await playground.type('Agents', '6');
+  await pick(playground, 'Protocol', 'gossip');
+  await expect(playground.picker('Learner')).toHaveValue('q-learning');
+  await expect(playground.picker('Protocol').locator('[value=raft]')).toHaveCount(0);
   await expect(note).toBeHidden();
   await playground.add('fault', 'Packet loss bursts');
   await expect(group(playground, 'Packet loss bursts')).toBeInViewport({ ratio: 0.9 });
@@ -51,11 +45,13 @@ test('a sharing learner gets gossip, a fault and a mitigation', async ({ playgro
 
 test('a team says that it uses neither protocol nor network', { tag: '@all' }, async ({ playground }) => {
   await playground.page.setViewportSize({ width: 1024, height: 768 });
+  await playground.openExample('team-designs');
+  await playground.click('All parameters');
+  await playground.button(/^Not used here/).click();
+  await expect(group(playground, 'Learner')).toBeInViewport();
   await expect(playground.button('Done')).toBeInViewport({ ratio: 1 });
-  await pick(playground, 'Architecture', 'centralized');
   await unfold(playground, 'Protocol');
-  await expect(playground.picker('Protocol').locator('[value=gossip]')).toBeDisabled();
-  await unfold(playground, 'Network');
+  await expect(playground.picker('Protocol').locator('[value=gossip]')).toHaveCount(0);
   await expect(group(playground, 'Network').getByRole('note')).toContainText('do not cross the network');
 });
 
@@ -63,9 +59,8 @@ test('the Faults menu says that it is open when no fault is left to add', { tag:
   playground,
 }) => {
   const { page } = playground;
-  await pick(playground, 'Learner', 'fictitious-play');
+  await playground.openExample('prisoners-dilemma');
   await playground.add('fault', 'Crashes');
-  await playground.button('Done').click();
   await playground.button('Faults').click();
   await playground.button('Add fault').click();
   await expect(playground.button('Crashes (already added)')).toBeDisabled();

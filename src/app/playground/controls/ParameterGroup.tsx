@@ -107,10 +107,11 @@ interface ParameterGroupProps extends Folding, Omit<ParametersProps, 'parameters
   isUnused: boolean;
   /** The user focuses or changes one of its controls. */
   onUse: () => void;
+  onOpenEditor: () => void;
 }
 
 export function ParameterGroup(props: ParameterGroupProps): ReactNode {
-  const { group, isOpen, isUnused, onToggle, onUse, featured, showsAll } = props;
+  const { group, isOpen, isUnused, onToggle, onUse, onOpenEditor, featured, showsAll } = props;
   const { path, name, choice, section, module, run, parameters, reason, isPartial } = group;
   const { state } = useController();
   const element = useScrollIfAdded(path);
@@ -135,7 +136,7 @@ export function ParameterGroup(props: ParameterGroupProps): ReactNode {
           {!isPartial && !isListed && (
             <ModulePicker {...{ section, run }} scenario={settingsOfRun(state, run)} />
           )}
-          {run === 0 && reason === null && <EditorButton family={section.family} />}
+          {run === 0 && reason === null && <EditorButton family={section.family} onOpen={onOpenEditor} />}
           <Parameters key={`${module?.choice.id} ${showsAll}`} {...{ parameters, featured, showsAll }} />
           {!isPartial && isListed && module && (
             <RemoveModule module={module} className="link">

@@ -18,7 +18,7 @@ function editScene(controller: PlaygroundController): void {
 }
 
 /** Opens the editor of a family's module, if it has one: the network's for a topology, or that of a map or matrix. */
-export function EditorButton({ family }: { family: Family }): ReactNode {
+export function EditorButton({ family, onOpen }: { family: Family; onOpen(): void }): ReactNode {
   const controller = useController();
   const data = useOptionalSession()?.data;
   const sceneLabel = useStore(controller.clock.status, ({ time }) => {
@@ -26,9 +26,13 @@ export function EditorButton({ family }: { family: Family }): ReactNode {
     return scene && describeEditor(scene).label;
   });
   const [label, open] = family === 'topology' ? ['Edit network', startEditing] : [sceneLabel, editScene];
+  function onClick(): void {
+    onOpen();
+    open(controller);
+  }
   return (
     label && (
-      <button type="button" className="button" onClick={() => open(controller)}>
+      <button type="button" className="button" onClick={onClick}>
         <Pencil /> {label}
       </button>
     )

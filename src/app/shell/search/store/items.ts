@@ -192,7 +192,7 @@ export function catalogItems(catalog: readonly FamilyDescription[]): SearchItem[
         kind: 'Module',
         title: module.label,
         description: `${familyLabel}: ${module.summary}`,
-        keywords: `${module.words}, ${module.id}, ${familyLabel}`,
+        keywords: `${module.words}, ${module.id}, ${family}, ${familyLabel}`,
         text: [...module.metrics.map(({ label }) => label), ...(module.messages ?? [])].join(),
         target,
       });
