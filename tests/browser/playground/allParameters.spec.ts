@@ -25,9 +25,7 @@ test('opening the panel downloads no module, and at most 150 kB in ten requests'
     let count: number;
     do {
       count = requested.length;
-      await page.evaluate(
-        () => new Promise((resolve) => setTimeout(resolve, 3000)),
-      );
+      await page.evaluate(() => new Promise((resolve) => setTimeout(resolve, 3000)));
     } while (requested.length > count);
     return requested.splice(0);
   }
