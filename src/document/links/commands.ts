@@ -26,6 +26,7 @@ const rules: Record<keyof Command, FieldRule> = {
   target: shortText,
   aliases: listOf(shortText, 'a list of names'),
   role: oneOf(['leader']),
+  since: nonNegative,
   action: shortText,
   from: wholeNumber,
   to: wholeNumber,

@@ -35,6 +35,8 @@ export interface Command {
   aliases?: readonly string[];
   /** `agent` was the leader, so the command acts on whichever agent leads when it is due. */
   role?: 'leader';
+  /** For `restart` and `heal`: ends only the effect of the command with this time, so that overlapping ones go on. */
+  since?: number;
   action?: string;
   from?: number;
   to?: number;

@@ -3,6 +3,7 @@
  * last: with more servers, "Inventory #2" has another number, and with more voters, another agent is the leader.
  */
 import type { Command } from '../contract/command.ts';
+import { closes } from '../contract/lasting.ts';
 import type { WorldContext } from './worldContext.ts';
 
 /** The names that the last module to name agents gives them. Undefined if none does. */
@@ -24,6 +25,8 @@ export function withTarget(world: WorldContext, command: Command): Command {
   if (agent === undefined) return command;
   const isFault = command.do === 'crash' || command.do === 'isolate' || command.do === 'slow';
   if (isFault && listLeaders(world).includes(agent)) return { ...command, role: 'leader' };
+  // The user chose the agent in the picture of a compared design.
+  if (command.target !== undefined) return renumberCommand(world, command);
   const target = listModuleNames(world)?.[agent];
   return target === undefined ? command : { ...command, target };
 }
@@ -54,9 +57,7 @@ export function aimAtLeader(world: WorldContext, commands: Command[], index: num
   const leaders = listLeaders(world);
   if (leaders.includes(former) || !world.layers[0].host.knowsRole?.('leader')) return true;
   if (leaders.length === 0) return false;
-  const ending = commands.findIndex(
-    (one, at) => at > index && one.agent === former && (one.do === 'restart' || one.do === 'heal'),
-  );
+  const ending = commands.findIndex((one, at) => at > index && closes(one, commands[index]));
   for (const at of ending < 0 ? [index] : [index, ending])
     commands[at] = { ...commands[at], agent: leaders[0] };
   return true;

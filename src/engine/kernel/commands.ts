@@ -1,5 +1,6 @@
 /** Carries out the commands with which a user intervenes in a run. */
 import type { Command, LearnerCommand } from '../contract/command.ts';
+import { CLOSED_BY, locateEnded } from '../contract/lasting.ts';
 import { dropMessage, resendMessage } from './transport/inFlight.ts';
 import { applyAction } from './actions.ts';
 import type { WorldContext } from './worldContext.ts';
@@ -12,6 +13,7 @@ export function applyCommand(world: WorldContext, command: Command): void {
     world.note(command.do, text, subject < 0 ? undefined : subject, 'command');
   const markNoEffect = (state: string): void =>
     world.note('no effect', `Agent ${agent} was ${state}.`, agent);
+  const hasEnded = updateLasting(world, command);
   switch (command.do) {
     case 'set':
       world.set(command.path as string, value ?? 0);
@@ -19,7 +21,10 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'crash':
       return world.alive[agent] ? world.crash(agent) : markNoEffect('already down');
     case 'restart':
-      return world.alive[agent] ? markNoEffect('already running') : world.restart(agent);
+      if (world.alive[agent]) return markNoEffect('already running');
+      if (command.since !== undefined && world.isKeptDown(agent))
+        return markNoEffect('kept down by another crash');
+      return world.restart(agent);
     case 'inject':
       if (!world.alive[agent]) return markNoEffect('down, and took no input');
       inject(world, agent);
@@ -27,24 +32,14 @@ export function applyCommand(world: WorldContext, command: Command): void {
     case 'act':
       return applyAction(world, command);
     case 'cut':
-      setLinkFactor(world, from, to, 0);
-      return mark(`${describeLink(from, to)} was cut.`, from);
     case 'isolate':
-      world.links.setIsolated(agent, true);
-      return mark(`Agent ${agent} was isolated.`, agent);
     case 'slow':
-      // It names either an agent or a link.
-      if (from < 0) {
-        slowAgent(world, agent, Number(value));
-        return mark(`Agent ${agent} was slowed ${Number(value)}×.`, agent);
-      }
-      setLinkFactor(world, from, to, Number(value));
-      return mark(`${describeLink(from, to)} was slowed.`, from);
-    case 'heal':
-      return mark(heal(world, agent, from, to), agent);
     case 'partition':
-      world.links.partition(Int32Array.from(command.groups ?? []));
-      return mark('The network was partitioned.');
+      return mark(disrupt(world, command), from < 0 ? agent : from);
+    case 'heal':
+      if (command.since === undefined) return mark(heal(world, agent, from, to), agent);
+      if (!hasEnded) return world.note('no effect', 'It had been restored already.', command.agent);
+      return mark(endDisruption(world, command), agent);
     case 'freeze':
     case 'exploit':
     case 'forget':
@@ -67,6 +62,45 @@ export function applyCommand(world: WorldContext, command: Command): void {
       );
     }
   }
+}
+
+/** Adds a lasting command to those in force, or removes those that a command ends. Returns whether it ended any. */
+function updateLasting(world: WorldContext, command: Command): boolean {
+  const { lasting } = world;
+  if (CLOSED_BY[command.do]) world.lasting = [...lasting, command];
+  const ended = new Set(locateEnded(lasting, command));
+  if (ended.size > 0) world.lasting = lasting.filter((_, index) => !ended.has(index));
+  return ended.size > 0;
+}
+
+/** Cuts, isolates, slows or partitions, and returns the text for the timeline. Doing it twice changes nothing. */
+function disrupt(
+  world: WorldContext,
+  { do: name, agent = -1, from = -1, to = -1, value, groups = [] }: Command,
+): string {
+  if (name === 'partition') {
+    world.links.partition(Int32Array.from(groups));
+    return 'The network was partitioned.';
+  }
+  if (name === 'isolate') {
+    world.links.setIsolated(agent, true);
+    return `Agent ${agent} was isolated.`;
+  }
+  // `slow` names either an agent or a link.
+  if (from < 0) {
+    slowAgent(world, agent, Number(value));
+    return `Agent ${agent} was slowed ${Number(value)}×.`;
+  }
+  setLinkFactor(world, from, to, name === 'cut' ? 0 : Number(value));
+  return `${describeLink(from, to)} was ${name === 'cut' ? 'cut' : 'slowed'}.`;
+}
+
+/** Ends one disruption. Healing clears more than that, so those that go on are applied again. */
+function endDisruption(world: WorldContext, { agent = -1, from = -1, to = -1, since }: Command): string {
+  if (agent < 0 && from < 0) world.links.partition(null);
+  else heal(world, agent, from, to);
+  for (const other of world.lasting) if (other.do !== 'crash') disrupt(world, other);
+  return `The disruption from ${since} s ended.`;
 }
 
 const describeLink = (from: number, to: number): string => `The link between agent ${from} and agent ${to}`;

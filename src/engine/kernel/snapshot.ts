@@ -26,6 +26,7 @@ export interface Snapshot {
   /** All commands in time order. The first `acted` have been applied. */
   commands: Command[];
   acted: number;
+  lasting: readonly Command[];
   digest: [number, number];
   queue: SavedMessageQueue;
   transport: SavedTransport;
@@ -48,6 +49,7 @@ export function save(world: World): Snapshot {
     verdict: world.verdict,
     commands: world.commands.slice(),
     acted: world.acted,
+    lasting: world.lasting,
     digest: world.digest.save(),
     queue: world.queue.save(),
     transport: world.transport.save(),
@@ -88,5 +90,6 @@ export function load(
   world.transport.load(snapshot.transport);
   world.noise.load(snapshot.noise);
   world.setCommands(commands, snapshot.acted);
+  world.lasting = snapshot.lasting;
   world.notes = [];
 }

@@ -44,6 +44,9 @@ import type { EventTimes } from './recording/eventTimes.ts';
 import { Transport } from './transport/transport.ts';
 import { listWarnings } from './warnings.ts';
 
+const crashes = (command: Command, agent: number): boolean =>
+  command.do === 'crash' && command.agent === agent;
+
 /**
  * A running simulation, fully determined by scenario, seed and commands. Time passes only within `advance`.
  *
@@ -100,6 +103,7 @@ export class World implements WorldContext {
   /** All commands in time order. The first `acted` have been applied. */
   commands: Command[] = [];
   acted = 0;
+  lasting: readonly Command[] = [];
   /** Called at each metric sample event, with the seconds until the next one. */
   onSample: ((time: number, seconds: number) => Resumable) | null = null;
   /** Called when a message is delivered or dropped. */
@@ -349,12 +353,20 @@ export class World implements WorldContext {
   restart(agent: number, wiped = false): void {
     if (this.alive[agent]) return;
     this.alive[agent] = 1;
+    if (this.lasting.length > 0) this.lasting = this.lasting.filter((one) => !crashes(one, agent));
     this.links.forgetRoutes();
     this.outages.recordRestart(this.now);
     this.options.log?.aliveChanged(agent, true);
     for (const { module, state, host, values } of this.layers)
       module.restart?.(state, host, values, agent, wiped);
     this.note('restart', `Agent ${agent} restarted${wiped ? ' with an empty disk' : ''}.`, agent, 'good');
+  }
+
+  isKeptDown(agent: number): boolean {
+    return (
+      this.lasting.some((one) => crashes(one, agent)) ||
+      this.layers.some(({ module, state }) => module.keepsDown?.(state, agent))
+    );
   }
 
   note(kind: string, text: string, agent?: number, tone: Note['tone'] = 'neutral', period?: string): void {

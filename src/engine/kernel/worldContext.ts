@@ -1,4 +1,5 @@
 import type { Resumable } from '../contract/resumable.ts';
+import type { Command } from '../contract/command.ts';
 import type { Note, Verdict } from '../contract/frame.ts';
 import type { Scenario } from '../contract/scenario.ts';
 import type { Traits } from '../contract/traits.ts';
@@ -68,11 +69,15 @@ export interface WorldContext extends CoreState {
   sentAt: number;
   /** The number of messages that carried no new information. */
   redundant: number;
+  /** The applied commands whose effect has not ended, in order. */
+  lasting: readonly Command[];
   layer(path: string): Layer | undefined;
   set(path: string, value: Value): void;
   skipAhead(delaySeconds: number): boolean;
   crash(agent: number): void;
   restart(agent: number, wiped?: boolean): void;
+  /** Whether a command's crash or a fault's outage of the agent is under way. */
+  isKeptDown(agent: number): boolean;
   note(kind: string, text: string, agent?: number, tone?: Note['tone'], period?: string): void;
   violate(invariant: string, text: string): void;
   /** Counts an event and adds it to the digest, if enabled. */

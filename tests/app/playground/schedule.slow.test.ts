@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Choice } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
@@ -14,6 +15,7 @@ import {
   setDuration,
 } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import {
+  closingCommand,
   readSchedule,
   type ScheduledItem,
 } from '../../../src/app/playground/playback/schedule/store/items.ts';
@@ -93,6 +95,85 @@ describe('the schedule', () => {
   });
 });
 
+describe('overlapping effects', () => {
+  const lasting = (command: Command, time: number, end: number): Command[] => {
+    const started = { ...command, time };
+    return end < Infinity ? [started, closingCommand(started, end)!] : [started];
+  };
+  const scheduled = (commands: Command[], faults: Choice[] = []) =>
+    addCommands(commands)(catalog, documentOf([], faults));
+  const listRestarts = ({ scenario, commands }: PlaygroundDocument) =>
+    record(scenario, commands, 8).notes.flatMap(({ kind, time }) => (kind === 'restart' ? time : []));
+  const periodsOf = (document: PlaygroundDocument) => summarize(document).map(([, ...period]) => period);
+
+  it.each([
+    [[1, Infinity], [2, 3], []],
+    [[1, 3], [2, Infinity], []],
+    [[1, Infinity], [1, 3], []],
+    [[1, 4], [2, 6], [6]],
+    [[1, 6], [2, 4], [6]],
+  ])('keep an agent down while a crash for %j or for %j lasts', ([a, b], [c, d], restarts) => {
+    const document = scheduled([...lasting(crash, a, b), ...lasting(crash, c, d)]);
+    expect(listRestarts(document)).toEqual(restarts);
+    expect(periodsOf(document)).toEqual([
+      [a, b],
+      [c, d],
+    ]);
+  });
+
+  it('stay apart when one is moved, and for the receiver of a link', () => {
+    const both = scheduled([crash, ...lasting(crash, 2, 3)]);
+    const moved = loadLink(encodeLink(edit(both, (items) => moveItems([items[1]], 0.7)))).document;
+    expect(periodsOf(moved)).toEqual([
+      [1, Infinity],
+      [2.7, 3.7],
+    ]);
+    expect(listRestarts(moved)).toEqual([]);
+  });
+
+  it('all end with Recover', () => {
+    const document = scheduled([crash, ...lasting(crash, 2, Infinity), restart]);
+    expect(listRestarts(document)).toEqual([3]);
+    expect(periodsOf(document)).toEqual([
+      [1, 3],
+      [2, 3],
+    ]);
+  });
+
+  it.each([
+    [[1, 3], 4, [6]],
+    [[3, 4], 3, [5]],
+    [[2.5, Infinity], 1, []],
+  ])(
+    'of a crash for %j and a fault from 2 s for %d s end with the later one',
+    ([from, to], lastsSeconds, restarts) => {
+      const fault = { id: 'crash', ...once, lastsSeconds, who: 'named', named: '2' };
+      expect(listRestarts(scheduled(lasting(crash, from, to), [fault]))).toEqual(restarts);
+    },
+  );
+
+  it('leave the links as the one that goes on has made them, also after a rewind', () => {
+    const disruptions: Command[] = [
+      { time: 0, do: 'isolate', agent: 2 },
+      { time: 0, do: 'slow', agent: 2, value: 4 },
+      { time: 0, do: 'slow', agent: 2, value: 8 },
+      { time: 0, do: 'cut', from: 0, to: 1 },
+      { time: 0, do: 'partition', groups: [0, 0, 1, 1, 1] },
+      { time: 0, do: 'partition', groups: [0, 1, 1, 1, 1] },
+    ];
+    const linksAfter = (commands: Command[]) => {
+      const live = drive(raft, commands);
+      for (const time of [0.4, 0.25, 0.4]) live.seek(time);
+      return live.session.world.links.save();
+    };
+    for (const endless of disruptions) {
+      const first = lasting(endless, 0.1, Infinity);
+      for (const short of disruptions)
+        expect(linksAfter([...first, ...lasting(short, 0.2, 0.3)])).toEqual(linksAfter(first));
+    }
+  });
+});
+
 describe('an edit', () => {
   it('keeps the duration of what it moves, and stops at time 0', () => {
     const moved = edit(documentOf([crash, restart], [{ id: 'partition', ...once }]), (items) =>
@@ -106,7 +187,7 @@ describe('an edit', () => {
 
   it('sets and removes a duration', () => {
     const bounded = edit(documentOf([crash]), ([item]) => setDuration(item, 2));
-    expect(bounded.commands).toEqual([crash, restart]);
+    expect(bounded.commands).toEqual([crash, { ...restart, since: 1 }]);
     expect(edit(bounded, ([item]) => setDuration(item, 0)).commands).toEqual([crash]);
   });
 

@@ -55,7 +55,7 @@ export function defineAgentFault<P extends Params>(spec: AgentFaultSpec<P>): Fau
   // `values` holds both the schedule's parameters and the fault's own.
   const ownValues = (values: ScheduleValues): ValuesOf<P> => values as unknown as ValuesOf<P>;
 
-  /** An outage can prolong another fault's, but does not take over an agent that is down for another reason. */
+  /** An outage can prolong another one or a user's crash, but does not take over an agent that a module took down. */
   const canAffect = (host: Host, agent: number): boolean =>
     host.alive[agent] === 1 || (isOutage ? host.isKeptDown(agent) : !onCrash);
 

@@ -2,6 +2,7 @@
 import type { RunSpec } from '../../../../../content/schema/document.ts';
 import type { DisplaySettings } from '../../../../../content/schema/display.ts';
 import { type Command, namesMessage } from '../../../../../engine/contract/command.ts';
+import { aimOf, CLOSED_BY, closes, locateEnded } from '../../../../../engine/contract/lasting.ts';
 import { describeCommand, type FailureOf, withSliderLabel } from '../../../../../document/markers.ts';
 import { type Catalog, modulesOf, ownerOf, type ScenarioModule } from '../../../../../document/parameters.ts';
 import { describeSwitching, followsSwitch, switchPaths } from '../../../../../document/switches.ts';
@@ -31,61 +32,49 @@ export interface ScheduledItem {
 
 /** The command that would end the effect of another, or undefined if none does. */
 export function closingCommand(
-  { do: name, agent, target, aliases, from, to }: Command,
+  { do: name, time: since, agent, target, aliases, from, to }: Command,
   time: number,
 ): Command | undefined {
-  const aim = { agent, ...(target && { target }), ...(aliases && { aliases }) };
-  if (name === 'crash') return { time, do: 'restart', ...aim };
-  if (name === 'partition') return { time, do: 'heal' };
-  if (name !== 'isolate' && name !== 'slow' && name !== 'cut') return undefined;
-  return from === undefined ? { time, do: 'heal', ...aim } : { time, do: 'heal', from, to };
+  const closing = CLOSED_BY[name];
+  const aim =
+    from === undefined
+      ? agent !== undefined && { agent, ...(target && { target }), ...(aliases && { aliases }) }
+      : { from, to };
+  return closing && { time, do: closing, ...aim, since };
 }
 
 /** A message is identified by its arrival time, so a command that names one cannot move. */
 export const isMovable = ({ commands }: ScheduledItem): boolean => !commands.some(namesMessage);
 
-/** Equal for commands of the same kind on the same agent or link. A link's direction does not count. */
-const targetKey = ({ do: name, agent, from = -1, to = -1 }: Command): string =>
-  [name, agent, Math.min(from, to), Math.max(from, to)].join();
-
-const HEAL_ALL_KEY = targetKey({ time: 0, do: 'heal' });
-
 /** The commands of one item. */
 type Group = Pick<ScheduledItem, 'end' | 'closing'> & { commands: Command[] };
 
-/** The effects that have not ended yet, by the `targetKey` of the command that would end each. */
-type OpenEffects = Map<string, Group>;
-
-/** Ends the effects that a command undoes. Returns whether it is the closing command of one, and so no item itself. */
-function endEffects(open: OpenEffects, command: Command): boolean {
-  const key = targetKey(command);
-  const closed = open.get(key);
-  if (closed) {
-    closed.end = command.time;
-    closed.closing = command;
-    open.delete(key);
+/** Ends the `open` groups that a command undoes. Returns whether it is the closing command of one, and so no item itself. */
+function endEffects(open: Set<Group>, command: Command): boolean {
+  const groups = [...open];
+  const ended = locateEnded(
+    groups.map(({ commands }) => commands[0]),
+    command,
+  ).map((index) => groups[index]);
+  for (const group of ended) {
+    group.end = command.time;
+    open.delete(group);
   }
-  // Healing the whole network also ends every cut, isolation and slowdown.
-  if (key === HEAL_ALL_KEY)
-    for (const [otherKey, group] of open) {
-      if (group.commands[0].do === 'crash') continue;
-      group.end = command.time;
-      open.delete(otherKey);
-    }
+  const closed = ended.findLast(({ commands }) => closes(command, commands[0]));
+  if (closed) closed.closing = command;
   return closed !== undefined;
 }
 
-/** Starts a group. If the command's effect lasts, such as a crash, it is added to the open ones. */
-function startGroup(open: OpenEffects, command: Command): Group {
-  const closing = closingCommand(command, Infinity);
-  const group: Group = { commands: [command], end: closing?.time };
-  if (!closing) return group;
-  // A partition or slowdown replaces an earlier one.
-  const earlier = open.get(targetKey(closing));
-  const canReplace = command.do === 'partition' || command.do === 'slow';
-  if (canReplace && earlier?.commands[0].do === command.do) earlier.end = command.time;
-  open.set(targetKey(closing), group);
-  return group;
+/** A partition or slowdown replaces an earlier one, which comes back only if the later one has an end of its own. */
+function endReplaced(groups: readonly Group[]): void {
+  const nextStarts = new Map<string, number>();
+  for (const group of groups.toReversed()) {
+    const [command] = group.commands;
+    if (command.do !== 'partition' && command.do !== 'slow') continue;
+    const key = `${command.do} ${aimOf(command)}`;
+    group.end = Math.min(group.end ?? Infinity, nextStarts.get(key) ?? Infinity);
+    if (group.closing?.since === undefined) nextStarts.set(key, command.time);
+  }
 }
 
 /** Whether a command comes from the same drag, over a slider or a grid, as the last one of a group. */
@@ -98,15 +87,20 @@ function continuesDrag({ commands }: Group, command: Command, gap: number): bool
 /** Merges the commands of a drag, and pairs each lasting command with the one that ends it. */
 function groupCommands(commands: readonly Command[], gap: number, display?: DisplaySettings): Group[] {
   const groups: Group[] = [];
-  const open: OpenEffects = new Map();
+  const open = new Set<Group>();
   for (const command of commands) {
     const isClosing = endEffects(open, command);
     if (isClosing) continue;
     const latest = groups.at(-1);
     const isPartOfSwitch = followsSwitch(display, command, latest?.commands.at(-1));
     if (latest && (isPartOfSwitch || continuesDrag(latest, command, gap))) latest.commands.push(command);
-    else groups.push(startGroup(open, command));
+    else if (CLOSED_BY[command.do]) {
+      const group = { commands: [command], end: Infinity };
+      groups.push(group);
+      open.add(group);
+    } else groups.push({ commands: [command] });
   }
+  endReplaced(groups);
   return groups;
 }
 
