@@ -43,7 +43,7 @@ function describeParameter(scenario: Scenario, { path, param, value }: Parameter
 }
 
 const describeRunCommand = (catalog: Catalog, { scenario }: RunSpec, command: Command): string =>
-  describeCommand(catalog, scenario, command, (agent) => nameInScenario(scenario, agent));
+  describeCommand(catalog, scenario, command, (agent) => command.target ?? nameInScenario(scenario, agent));
 
 const countLike = ({ description }: ScenarioModule, modules: readonly ScenarioModule[]): number =>
   modules.filter((one) => one.description === description).length;

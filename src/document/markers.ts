@@ -34,18 +34,27 @@ function describeModuleAction(catalog: Catalog, scenario: Scenario, command: Com
   return `${action.event} ${formatParamValue(action.value, command.value)}`;
 }
 
+/** Compared designs have their own names for a command's agent. It keeps the one under which the user chose it. */
+export const nameAsChosen = ({ target, aliases }: Command, nameInRun: string): string =>
+  target !== undefined && aliases?.includes(nameInRun) ? target : nameInRun;
+
 /** A command's label on the timeline and the charts, such as "Agent 2 crashed" or "Fanout: 3". */
 export function describeCommand(
   catalog: Catalog,
   scenario: Scenario,
   command: Command,
-  name: AgentName = (agent) => `Agent ${agent}`,
+  name: AgentName = (agent) => command.target ?? `Agent ${agent}`,
   tense: 'past' | 'present' = 'past',
 ): string {
   const { agent, from, to = 0, path = '', value = '' } = command;
   const param = findParameter(catalog, scenario, path)?.param;
   const link = from === undefined ? undefined : `Link ${name(from)} – ${name(to)}`;
-  const subject = agent === undefined ? (link ?? 'All agents') : command.role ? 'The leader' : name(agent);
+  const subject =
+    agent === undefined
+      ? (link ?? 'All agents')
+      : command.role
+        ? 'The leader'
+        : nameAsChosen(command, name(agent));
   if (command.do === 'act' || command.do === 'inject')
     return `${subject} ${describeModuleAction(catalog, scenario, command) ?? command.action ?? 'gets new input'}`;
   const verb = (past: string, present: string): string => (tense === 'past' ? past : present);

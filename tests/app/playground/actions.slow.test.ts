@@ -8,6 +8,8 @@ import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
 import { addCommands, applyEdit } from '../../../src/app/playground/playback/schedule/store/edits.ts';
 import { readSchedule } from '../../../src/app/playground/playback/schedule/store/items.ts';
+import { sendToRun } from '../../../src/app/playground/store/pinning.ts';
+import { runDifferences } from '../../../src/document/differences.ts';
 import { describeOtherTargets, withAliases } from '../../../src/app/playground/store/aliases.ts';
 import { toggleRow } from '../../../src/app/playground/store/comparing.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
@@ -148,6 +150,23 @@ it.each(['scheduled', 'live'])('hits the same service in each design at another 
     'Microservices: Inventory #2',
   );
   expect((await reopen(controller)).state.document.pinned[0].commands).toEqual(document.pinned[0].commands);
+});
+
+it('calls an agent what the picture in which it was chosen calls it, at any size and in the link', async () => {
+  const controller = await openExample('services', 1);
+  controller.live.show([0, 1]);
+  await vi.waitUntil(() => controller.state.runs[1]?.session, { timeout: 20_000 });
+  await sendToRun(controller, 1, { do: 'crash', agent: 0 });
+  expect(listPins(controller)).toEqual(['Orders #1 crashed']);
+  await controller.setParameter('agents', 12);
+  const { catalog, document, runs } = controller.state;
+  expect(describeOtherTargets(runs, runLabels(catalog, document), document.commands[0])).toBe(
+    'Monolith: Instance 0',
+  );
+  expect(runDifferences(catalog, document, { ...document, commands: [] })).toMatchObject([
+    { text: 'Orders #1 crashed' },
+  ]);
+  expect(listPins(await reopen(controller))).toEqual(['Orders #1 crashed']);
 });
 
 describe('a drawing', () => {
