@@ -36,6 +36,11 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
   const figures = page.locator('.playground-pane .playground-number strong');
   await expect(figures.nth(1)).toHaveText('51%', PATIENCE);
   await expect(figures.nth(2)).toHaveText('62%');
+  await expect(page.locator('.playground-reason')).toHaveText(
+    /^Star was behind because .*51%, against 62%/,
+    PATIENCE,
+  );
+  await expect(page.getByText('No reason was found')).toHaveCount(0);
   await playground.click('Undo');
   await expect(figures.nth(1)).toHaveText('36%', PATIENCE);
   await expect(reason).toBeVisible();

@@ -10,6 +10,7 @@ import { useSlidePart } from '../slideParts.ts';
 import { AwaitedCause } from '../why/CausePlace.tsx';
 import { ScenarioCause } from '../why/ScenarioCause.tsx';
 import { useReason } from '../why/useReason.ts';
+import { useTriedReason } from '../why/useTriedReason.ts';
 
 function Reason({ wording }: { wording: Wording }): ReactNode {
   useSlidePart(
@@ -38,10 +39,11 @@ function useNoReason(): Wording | undefined {
 function CurveReason({ scaling }: { scaling: Scaling }): ReactNode {
   const { reason, guarantee, isAwaited } = useReason(scaling);
   const noReason = useNoReason();
+  const tried = useTriedReason(reason);
   const wording = useMemo(() => {
-    if (!reason?.sentence.length) return undefined;
+    if (!reason?.sentence.length) return isAwaited ? undefined : tried;
     return guarantee?.length ? say`${reason.sentence} ${guarantee}` : reason.sentence;
-  }, [reason, guarantee]);
+  }, [reason, guarantee, tried, isAwaited]);
   return (
     <>
       <span className="playground-reason" aria-live="polite" aria-atomic data-stale={isAwaited}>
