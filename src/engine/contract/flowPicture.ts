@@ -54,8 +54,8 @@ export interface MachinesFlow {
   }[];
   /** Requests a second: as set, and lately. */
   rates: { usual: number; arrived: number };
-  /** The share of requests that were missed lately, and their number since the start. */
-  missed: { share: number; count: number };
+  /** The share of requests that were missed lately, their number since the start, and whether a whole service is down. */
+  missed: { share: number; count: number; isOutage?: boolean };
   /** One request in `stride`: when a machine took it on, or when it was missed. */
   sample: {
     stride: number;

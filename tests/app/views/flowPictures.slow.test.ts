@@ -145,6 +145,16 @@ describe('the memory of machines', () => {
     expect({ copies: sum(machines, (one) => one.copies), text: note.text }).toEqual({ copies, text });
   });
 
+  it('names a service that is down, and loses its requests from the river’s source', () => {
+    const set = { 'architecture.autoscale': false };
+    const { machines, missed: usual } = look('machines', 1, { set }).scene;
+    const crashed = machines.filter(({ service }) => service === 'Inventory').map(({ agent }) => agent);
+    const { note, missed } = look('machines', 12, { set, crashed }).scene;
+    expect(note).toEqual({ text: 'Inventory is down', isBad: true });
+    expect(missed).toMatchObject({ share: 1, isOutage: true });
+    expect(usual.isOutage).toBe(false);
+  });
+
   it('is not blamed while the machines cope', () => {
     const set = { 'architecture.autoscale': false };
     expect(look('machines', 4, { run: 1, set }).scene.note).toEqual({

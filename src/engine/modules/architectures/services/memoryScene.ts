@@ -37,12 +37,22 @@ function listMachines({ state, host, values, isMonolith }: Deployment): Machine[
   });
 }
 
+/** The services whose machines have crashed, and of which none is serving. */
+function listDownServices(machines: readonly Machine[]): string[] {
+  const crashed = machines.filter(({ state, runs }) => state === 'down' && runs !== 'nothing');
+  return [...new Set(crashed.map(({ service }) => service))].filter(
+    (name) => !machines.some(({ service, state }) => service === name && state === 'serving'),
+  );
+}
+
 /** How many copies can take requests. Memory is blamed only for missed requests, once no machine is left. */
 function nameCause({ isMonolith }: Deployment, machines: readonly Machine[], missedShare: number): FlowNote {
   const takers = machines.filter(({ runs }) => runs === 'busy' || runs === 'whole');
   const count = sum(takers.map(({ state, copies }) => (state === 'serving' ? copies : 0)));
   const copies = count === 1 ? '1 copy' : `${count} copies`;
   const down = machines.filter(({ state, runs }) => state === 'down' && runs !== 'nothing').length;
+  const [service, ...others] = listDownServices(machines);
+  if (service && others.length === 0 && !isMonolith) return { text: `${service} is down`, isBad: true };
   if (down > 0) return { text: `${down === 1 ? 'A machine is' : `${down} machines are`} down`, isBad: true };
   if (takers.some(({ state }) => state === 'starting')) return { text: `${copies}, and more are starting` };
   const hasSpare = machines.some(({ runs, state }) => runs === 'nothing' && state !== 'down');
@@ -73,7 +83,7 @@ export function memoryScenes(deployment: Deployment): FlowScene[] {
       memory: values.machineMemory,
       machines: pickEvenly(machines, MAX_MACHINES),
       rates: { usual: host.demand?.rate || 0, arrived },
-      missed: { share, count: count + overdue },
+      missed: { share, count: count + overdue, isOutage: listDownServices(machines).length > 0 },
       sample: { stride: sampleStride(host), starts: state.sampledStarts, misses: times },
     },
   ];

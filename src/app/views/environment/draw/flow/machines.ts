@@ -4,7 +4,7 @@ import { formatCount, formatNumber } from '../../../../common/format.ts';
 import { type LegendItem, samplingNote } from '../../../drawing/draw/legend.ts';
 import { bend, type Course, type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
 import { BLUE, OCHRE, ORANGE } from '../../../drawing/draw/palette.ts';
-import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
+import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea, type PanelContext } from '../panel.ts';
@@ -41,6 +41,10 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
   surface.path({ fill: palette.paper, stroke: palette.muted, dash }, (path) =>
     roundedRect(path, box, Math.min(6, box.width / 5)),
   );
+  if (state === 'down')
+    surface.path({ stroke: palette.series[ORANGE], width: 2.5 }, (path) =>
+      cross(path, middleOf(machine), box.y + box.height / 2, 0.25 * Math.min(box.width, box.height)),
+    );
   const gap = Math.min(GAP, box.height / 30, box.width / 8);
   const room = box.height - gap;
   const pitch = room * Math.min(1 / Math.max(1, copies), Math.max(MIN_COPY_SHARE, copySize / memory));
@@ -91,14 +95,15 @@ function drawRiver(
   const spilled = bed.height * (takers.length > 0 ? scene.missed.share : 1);
   const reach = 3.5 * marks.pieceSize;
   const spill = fall(bed.y + spilled / 2, pileTop, reach);
-  // A request is lost only once it has passed the last machine.
-  const lostFrom = { x: Math.min(spill[1].x, max(takers, ({ box }) => box.x) ?? bed.x), y: spill[0].y };
+  // A request is lost only once it has passed the last machine, unless it needs a service that is down.
+  const lastChance = scene.missed.isOutage ? undefined : max(takers, ({ box }) => box.x);
+  const lostFrom = { x: Math.min(spill[1].x, lastChance ?? bed.x), y: spill[0].y };
   marks.river([spill[0], lostFrom], spilled);
   marks.river([lostFrom, ...spill.slice(1)], spilled, true);
   const perCopy = (bed.height - spilled) / sum(takers, ({ copies }) => copies);
   const branches = new Map<number, Course>();
   let edge = bed.y + bed.height;
-  for (const machine of takers) {
+  for (const machine of perCopy > 0 ? takers : []) {
     const width = perCopy * machine.copies;
     const course = fall(
       edge - width / 2,
@@ -267,6 +272,8 @@ export const machinesLayout: FlowLayout<Scene> = {
         dash: [3, 2],
         colour: palette.soft,
       });
+    if (machines.some(({ state }) => state === 'down'))
+      legend.push({ label: 'Crashed', mark: 'cross', colour: palette.series[ORANGE] });
     if (machines.some((one) => one.lacksRoom && takesRequests(one)))
       legend.push({
         label: 'Copy that does not fit',
