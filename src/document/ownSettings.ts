@@ -9,6 +9,7 @@ import {
   several,
   type SeveralFamily,
   single,
+  type SingleFamily,
 } from '../engine/contract/scenario.ts';
 import { checkValue } from '../engine/contract/values.ts';
 import { scenarioDifferences } from './differences.ts';
@@ -20,6 +21,7 @@ import {
   isSameValue,
   modulesOf,
   type Parameter,
+  parametersOf,
   withLiveValues,
   withValue,
 } from './parameters.ts';
@@ -52,6 +54,34 @@ export function shares(catalog: Catalog, run: Design, source: Design, path: stri
     return false;
   const counterpart = findCounterpart(catalog, run.scenario, source.scenario, path);
   return !owns(run, counterpart?.path ?? path) && !owns(source, path);
+}
+
+/** Whether a scenario has a parameter that its other settings have put out of effect. */
+export const isHidden = (catalog: Catalog, scenario: Scenario, path: string): boolean =>
+  path !== 'agents' &&
+  findParameter(catalog, scenario, path) !== undefined &&
+  !modulesOf(catalog, scenario).some((module) => parametersOf(module).some((one) => one.path === path));
+
+/**
+ * The run's scenario with the module that `source` has now in a family, and the run's own values in it. Undefined if the
+ * two differ in that module itself, or if the new one lacks a parameter that sets them apart.
+ */
+export function takeModule(
+  catalog: Catalog,
+  run: Design,
+  source: Design,
+  family: SingleFamily,
+): Scenario | undefined {
+  let scenario: Scenario = { ...run.scenario, [family]: source.scenario[family] };
+  for (const path of [run, source].flatMap(({ own = [] }) => own).filter((one) => familyOf(one) === family)) {
+    const mine = findParameter(catalog, run.scenario, path);
+    const theirs = findCounterpart(catalog, source.scenario, run.scenario, path);
+    if (!mine || theirs?.path !== path || checkValue(theirs.param, mine.value, path) !== null)
+      return undefined;
+    scenario = withValue(scenario, path, mine.value);
+    if (isHidden(catalog, scenario, path) && !isHidden(catalog, run.scenario, path)) return undefined;
+  }
+  return scenario;
 }
 
 /** Includes the parameters that `when` hides in this scenario, since they may apply in another design. */

@@ -20,7 +20,6 @@ export const MAX_RUN_NAME_LENGTH = 32;
 /** The names of runs that no single setting tells apart. */
 export const CURRENT = 'Current';
 export const KEPT = 'Kept';
-export const EDITED = 'Edited design';
 export const EARLIER = 'Earlier settings';
 
 /** "Small world" for "Small world (Watts–Strogatz)". */
@@ -75,6 +74,12 @@ export function nameSetting(
   const whole = `${label}: ${shown}`;
   // "Majority vote" can stand without its setting's name, but one word such as "Constant" cannot.
   return whole.length > MAX_NAME_LENGTH && dropSource(shown).includes(' ') ? shown : whole;
+}
+
+/** "Fanout 3, loss 10%". Names that do not fit are counted, as in "SARSA + 2 more", since one of them may decide. */
+export function joinNames([first, ...others]: readonly string[]): string {
+  const all = [first, ...others.map(inSentence)].join(', ');
+  return others.length === 0 || all.length <= MAX_RUN_NAME_LENGTH ? all : `${first} + ${others.length} more`;
 }
 
 /** Names earlier settings by what they had instead. Undefined if nothing differs. */

@@ -3,6 +3,7 @@ import { examples } from '../../src/content/examples/index.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { listChanges } from '../../src/document/changes.ts';
 import { runsOf } from '../../src/document/designs.ts';
+import { settingsOf } from '../../src/document/givenLabels.ts';
 import { addRun } from '../../src/document/identity.ts';
 import { lineupOf, runLabels, runNotesOf } from '../../src/document/lineup.ts';
 import { encodeLink } from '../../src/document/links/link.ts';
@@ -13,6 +14,7 @@ import { withOwnValues } from '../../src/document/ownEdits.ts';
 import { blankDocument } from '../../src/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../src/document/revise.ts';
 import type { Value } from '../../src/engine/contract/params.ts';
+import type { Choice } from '../../src/engine/contract/scenario.ts';
 import { nameDesign } from '../../src/findings/general/names.ts';
 import { fromExample } from '../../src/teaching/lessons/library/fromExample.ts';
 import { robustness } from '../../src/teaching/lessons/library/robustness.ts';
@@ -117,7 +119,7 @@ describe('an author’s name for a run', () => {
     const off = tweak(step, 'remedies.0.enabled', false);
     expect(runLabels(catalog, off)).toEqual(['No healing (copy)', 'No healing']);
     const same = { ...step, pinned: [{ ...step.pinned[0], label: undefined, scenario: step.scenario }] };
-    expect(runLabels(catalog, same)).toEqual(['Self-healing', 'Edited design']);
+    expect(runLabels(catalog, same)).toEqual(['Self-healing', 'Self-healing (copy)']);
   });
 
   it('goes from a run that is alone with the size that it quotes', () => {
@@ -149,6 +151,51 @@ describe('an author’s name for a run', () => {
     expect(counted.length).toBeGreaterThan(0);
     expect(counted.filter(({ nameRun }) => !nameRun).map(({ id }) => id)).toEqual([]);
   });
+});
+
+describe('a new module', () => {
+  const { document } = findExample('shared-q-learning');
+  const choose = (from: PlaygroundDocument, learner: Choice): PlaygroundDocument =>
+    reviseDocument(catalog, from, { ...from.scenario, learner });
+  const sarsa = { ...document.scenario.learner, id: 'sarsa' };
+
+  it('reaches both designs, which keep their own values and names, also through a link', () => {
+    const chosen = choose(document, sarsa);
+    for (const shown of [chosen, loadLink(encodeLink(chosen)).document]) {
+      const settings = runsOf(shown).map((run) =>
+        ['learner.id', 'learner.shares'].map(settingsOf(catalog, run)),
+      );
+      expect(settings).toEqual([
+        ['sarsa', 'episode'],
+        ['sarsa', 'nothing'],
+      ]);
+      expect(runLabels(catalog, shown)).toEqual(['Sharing', 'No sharing']);
+    }
+    expect(choose(chosen, document.scenario.learner!).pinned[0].scenario.learner?.id).toBe('q-learning');
+  });
+
+  it('stays with the current run, and names it, if it lacks the setting that the designs compare', () => {
+    const chosen = choose(document, { id: 'decentralized-sgd' });
+    expect(chosen.pinned[0].scenario.learner?.id).toBe('q-learning');
+    expect(runLabels(catalog, chosen)[0]).toMatch(/^Decentralized SGD/);
+  });
+});
+
+it('ends a label with a live change of the setting that it depends on, unless it is about that change', () => {
+  const step = (own: string[], network: Record<string, Value>) =>
+    fromExample('gossip', {
+      label: 'Lossy',
+      changes: { network: { loss: 0.5 } },
+      pinned: { Other: { own, network } },
+      views: ['compare'],
+      controls: [],
+    }).playground!;
+  const nameAfter = (document: PlaygroundDocument, path: string) =>
+    runLabels(catalog, { ...document, commands: [{ time: 1, do: 'set', path, value: 0.2 }] })[0];
+  const lossless = step(['network.loss'], { loss: 0 });
+  expect(nameAfter(lossless, 'network.loss')).toBe('Packet loss 20%');
+  expect(nameAfter(lossless, 'network.meanSeconds')).toBe('Lossy');
+  expect(nameAfter(step(['network.loss'], { loss: 0.5 }), 'network.loss')).toBe('Lossy');
 });
 
 it.each([

@@ -20,13 +20,13 @@ test('a kept run joins the designs, and a fifth run shares the last picture', as
   const names = page.locator('.playground-pane .playground-run-name');
   await expect(names).toHaveText(['Vote', 'Single answer']);
   await page.keyboard.press('p');
-  await expect(names).toHaveText(['Vote', 'Single answer', 'Kept vote']);
+  await expect(names).toHaveText(['Vote', 'Single answer', 'Kept: vote']);
   await page.keyboard.press('p');
   await expect(names).toHaveCount(4);
   await page.keyboard.press('p');
-  await expect(names.last()).toHaveText('Kept vote (4)');
-  await page.getByRole('combobox', { name: /Fourth picture/ }).selectOption('Kept vote (3)');
-  await expect(names).toHaveText(['Vote', 'Single answer', 'Kept vote', 'Kept vote (3)']);
+  await expect(names.last()).toHaveText('Kept: vote (4)');
+  await page.getByRole('combobox', { name: /Fourth picture/ }).selectOption('Kept: vote (3)');
+  await expect(names).toHaveText(['Vote', 'Single answer', 'Kept: vote', 'Kept: vote (3)']);
 });
 
 test('beside a kept run, an obstacle restarts the run in place of hiding another picture', async ({
