@@ -7,6 +7,10 @@ import { textWidth } from '../../../views/drawing/draw/text.ts';
 import { useController } from '../../context.ts';
 import { formatSeconds, snapTime, timeStep } from './seconds.ts';
 
+/** The leader's place was vacant. The crash of an agent that was already down still keeps it down for its period. */
+const hasNoTarget = ({ hasFailed, commands }: ScheduledItem): boolean =>
+  hasFailed === true && commands[0].role !== undefined;
+
 /** A pointer that moves less than this has clicked. */
 const DRAG_PIXELS = 4;
 const LABEL_FONT = { size: 12 };
@@ -154,7 +158,8 @@ export function ScheduleMarker(props: ScheduleMarkerProps): ReactNode {
         const seconds = Math.min(trackEnd - start, (item.end ?? item.time) - item.time);
         const style = { left: percent(start), width: percent(seconds) };
         return (
-          seconds > 0 && !item.hasFailed && <span key={item.key} className="schedule-period" style={style} />
+          seconds > 0 &&
+          !hasNoTarget(item) && <span key={item.key} className="schedule-period" style={style} />
         );
       })}
       <span
