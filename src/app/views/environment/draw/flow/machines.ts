@@ -4,7 +4,7 @@ import { formatCount, formatNumber } from '../../../../common/format.ts';
 import { type LegendItem, samplingNote } from '../../../drawing/draw/legend.ts';
 import { bend, type Course, type Marks, pointAlong, traceCourse } from '../../../drawing/draw/marks.ts';
 import { BLUE, OCHRE, ORANGE } from '../../../drawing/draw/palette.ts';
-import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
+import { circle, roundedRect } from '../../../drawing/draw/shapes.ts';
 import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea, type PanelContext } from '../panel.ts';
@@ -41,10 +41,6 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
   surface.path({ fill: palette.paper, stroke: palette.muted, dash }, (path) =>
     roundedRect(path, box, Math.min(6, box.width / 5)),
   );
-  if (state === 'down')
-    surface.path({ stroke: palette.series[ORANGE], width: 2.5 }, (path) =>
-      cross(path, middleOf(machine), box.y + box.height / 2, 0.25 * Math.min(box.width, box.height)),
-    );
   const gap = Math.min(GAP, box.height / 30, box.width / 8);
   const room = box.height - gap;
   const pitch = room * Math.min(1 / Math.max(1, copies), Math.max(MIN_COPY_SHARE, copySize / memory));
@@ -272,8 +268,6 @@ export const machinesLayout: FlowLayout<Scene> = {
         dash: [3, 2],
         colour: palette.soft,
       });
-    if (machines.some(({ state }) => state === 'down'))
-      legend.push({ label: 'Crashed', mark: 'cross', colour: palette.series[ORANGE] });
     if (machines.some((one) => one.lacksRoom && takesRequests(one)))
       legend.push({
         label: 'Copy that does not fit',
