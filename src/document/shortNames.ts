@@ -76,10 +76,21 @@ export function nameSetting(
   return whole.length > MAX_NAME_LENGTH && dropSource(shown).includes(' ') ? shown : whole;
 }
 
+/** Drops words from the middle, since a setting's name begins with its subject and ends with its value. */
+function shorten(name: string, room: number): string {
+  const words = name.split(' ');
+  let short = name;
+  for (let kept = words.length - 1; kept > 1 && short.length > room; kept--)
+    short = `${words.slice(0, Math.floor(kept / 2)).join(' ')}… ${words.slice(-Math.ceil(kept / 2)).join(' ')}`;
+  return short.length > room ? `${name.slice(0, room - 1)}…` : short;
+}
+
 /** "Fanout 3, loss 10%". Names that do not fit are counted, as in "SARSA + 2 more", since one of them may decide. */
 export function joinNames([first, ...others]: readonly string[]): string {
   const all = [first, ...others.map(inSentence)].join(', ');
-  return others.length === 0 || all.length <= MAX_RUN_NAME_LENGTH ? all : `${first} + ${others.length} more`;
+  if (all.length <= MAX_RUN_NAME_LENGTH) return all;
+  const rest = others.length > 0 ? ` + ${others.length} more` : '';
+  return `${shorten(first, MAX_RUN_NAME_LENGTH - rest.length)}${rest}`;
 }
 
 /** Names earlier settings by what they had instead. Undefined if nothing differs. */

@@ -13,6 +13,7 @@ import { translateQuestion } from '../../src/document/links/translateQuestion.ts
 import { withOwnValues } from '../../src/document/ownEdits.ts';
 import { blankDocument } from '../../src/document/presentation.ts';
 import { reviseDocument, swapDesign } from '../../src/document/revise.ts';
+import { joinNames } from '../../src/document/shortNames.ts';
 import type { Value } from '../../src/engine/contract/params.ts';
 import type { Choice } from '../../src/engine/contract/scenario.ts';
 import { nameDesign } from '../../src/findings/general/names.ts';
@@ -151,6 +152,10 @@ describe('an author’s name for a run', () => {
     expect(counted.length).toBeGreaterThan(0);
     expect(counted.filter(({ nameRun }) => !nameRun).map(({ id }) => id)).toEqual([]);
   });
+});
+
+it('shortens a long name in the middle, and keeps its value', () => {
+  expect(joinNames(['Time between crashes 50 s', 'Fanout 3'])).toBe('Time between… 50 s + 1 more');
 });
 
 describe('a new module', () => {
