@@ -24,3 +24,15 @@ test('a switch that restarts does so when it is switched off too', async ({ play
   await expect.poll(async () => Number(await time.inputValue())).toBeLessThan(0.9);
   await expect(page.getByRole('slider', { name: /^Rewriting/ })).toHaveCount(0);
 });
+
+test('a new learner reaches both runs, which keep their names', async ({ playground, page }) => {
+  await playground.openExample('shared-q-learning');
+  await playground.choose('Learner', 'sarsa');
+  await expect
+    .poll(async () => {
+      const { scenario, pinned } = JSON.parse(await playground.download('Save'));
+      return [scenario.learner.id, pinned[0].scenario.learner.id];
+    })
+    .toEqual(['sarsa', 'sarsa']);
+  await expect(page.locator('.playground-run-name')).toHaveText(['Sharing', 'No sharing']);
+});
