@@ -134,15 +134,15 @@ test('a longer download of modules shows its progress', async ({ lab, page }) =>
   const playground = new PlaygroundDriver(page, lab.address);
   const release = await hold(page, /enginePart-learners-/);
   await playground.openExample('scale-free-gossip');
-  const choosing = playground.choose('Protocol', 'flooding');
+  // A question's link may turn to any module.
+  await page.evaluate(() => location.assign('#gossip?agents=16'));
   const progress = page.getByRole('progressbar', { name: 'Downloading modules' });
   const readShare = async () => Number(await progress.getAttribute('value'));
   await expect.poll(readShare).toBeGreaterThan(0.5);
   expect(await readShare()).toBeLessThan(1);
   await release();
-  await choosing;
   await expect(progress).toBeHidden();
-  await expect(playground.picker('Protocol')).toHaveValue('flooding');
+  await expect(playground.field('Agents')).toHaveValue('16');
 });
 
 // These tests leave out `lab`, which would fail on the browser's report of each lost request.
@@ -167,13 +167,13 @@ test.describe('on a lost connection', () => {
     test.beforeEach(async ({ page, server }) => {
       const playground = new PlaygroundDriver(page, server.address);
       server.intercept = (request) =>
-        /enginePart-learners-/.test(String(request.url)) && dropConnection(request);
+        /enginePart-protocols-swim-/.test(String(request.url)) && dropConnection(request);
       await playground.openExample('scale-free-gossip');
       await playground.click('Live');
       await playground.type('Agents', '50');
       await playground.click('All parameters');
-      await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Topology');
-      await playground.picker('Topology').selectOption('ring');
+      await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Protocol');
+      await playground.picker('Protocol').selectOption('swim');
       await expect(page.getByRole('alert')).toContainText(LOST);
     });
 
@@ -189,7 +189,7 @@ test.describe('on a lost connection', () => {
         server.intercept = () => false;
         await restore(page);
         await playground.settle();
-        await expect(playground.picker('Topology')).toHaveValue('ring');
+        await expect(playground.picker('Protocol')).toHaveValue('swim');
         await expect(page.getByRole('img', { name: /^Network of 50 agents/ })).toBeVisible();
         await expect(page.getByRole('alert')).toBeHidden();
       });

@@ -3,7 +3,7 @@
  * returns null if there may be an effect. A user's program declares nothing, so anything may matter to it.
  */
 import type { Param } from '../../engine/contract/params.ts';
-import { exercisesProtocol, type FindModule, profileOf } from '../../engine/contract/profile.ts';
+import { exercisesProtocol, type FindModule, type Need, profileOf } from '../../engine/contract/profile.ts';
 import { programsOf } from '../../engine/contract/program.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import { holds, readsLinks, unmetNeed } from '../../engine/contract/prerequisites.ts';
@@ -58,15 +58,27 @@ function describeIdleNetwork(find: FindModule, scenario: Scenario): string | nul
     : 'No effect: these agents send no messages.';
 }
 
+function describeIdlePopulation(find: FindModule, scenario: Scenario): string | null {
+  if (exercisesProtocol(scenario)) return 'No effect: these agents neither work nor learn.';
+  const { population } = scenario;
+  const module = population && find('population', population.id);
+  const isMet = (need: Need): boolean => unmetNeed(find, scenario, need) === null;
+  if (!population || !module?.profile?.actsThrough || module.profile.actsThrough.some(isMet)) return null;
+  const setsTrait = Object.entries(module.params).some(
+    ([key, { needs, default: usual }]) => (population[key] ?? usual) !== usual && (!needs || isMet(needs)),
+  );
+  return setsTrait ? null : 'No effect until you set a trait other than skill, which this task does not use.';
+}
+
 /** A sentence on why the scenario's module of this family has no effect. */
 export function describeIdleModule(find: FindModule, scenario: Scenario, family: Family): string | null {
   if (hasProgram(scenario)) return null;
   if (family === 'protocol') return describeIdleProtocol(find, scenario);
+  if (family === 'population') return describeIdlePopulation(find, scenario);
+  if ((family === 'network' || family === 'topology') && scenario.learner && scenario.agents === 1)
+    return 'No effect until you add a second agent.';
   if (family === 'network') return describeIdleNetwork(find, scenario);
-  if (family === 'topology') return readsLinks(find, scenario) ? null : describeIdleNetwork(find, scenario);
-  return family === 'population' && exercisesProtocol(scenario)
-    ? 'No effect: these agents neither work nor learn.'
-    : null;
+  return family === 'topology' && !readsLinks(find, scenario) ? describeIdleNetwork(find, scenario) : null;
 }
 
 /** A sentence on why a scenario does without a family. */

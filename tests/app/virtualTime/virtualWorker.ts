@@ -1,6 +1,8 @@
 import { expose } from 'comlink';
 import { type EngineRole, services } from '../../../src/worker/services.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
+import { describeNewGraph } from '../../../src/worker/playground/newGraph.ts';
+import { findSameResults } from '../../../src/worker/playground/sameResults.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { StudyThread } from '../../../src/worker/studies/thread.ts';
 import type { EventLoop } from './eventLoop.ts';
@@ -8,7 +10,7 @@ import type { EventLoop } from './eventLoop.ts';
 /** Without the `import()` that a real worker first awaits, which would take real time and so make a seed unrepeatable. */
 const loadedServices = {
   ...services,
-  editor: () => ({ chooseModule }),
+  editor: () => ({ chooseModule, describeNewGraph, findSameResults }),
   studies: () => new StudyThread(),
   scenarios: () => scenarioService,
 };

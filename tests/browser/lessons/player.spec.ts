@@ -206,8 +206,8 @@ test('a challenge is checked with the chosen preset and the chosen module', asyn
   await expect(app.picker('Task').locator('option:checked')).toHaveText('Planning');
 
   await app.button('Next').click();
-  await app.picker('Protocol').selectOption('gossip');
-  await expect(page.getByText('Adjusted to fit your choice')).toBeVisible();
+  await expect(app.picker('Protocol').getByRole('option', { name: /Other systems|Gossip/ })).toHaveCount(0);
+  await app.picker('Protocol').selectOption('multi-paxos');
   await app.check('Solved.');
-  await expect(app.picker('Protocol')).toHaveValue('gossip');
+  await expect(app.picker('Protocol')).toHaveValue('multi-paxos');
 });

@@ -108,7 +108,7 @@ test('links and files of earlier releases open whole', async ({ playground, page
   await expect(playground.view.getByRole('img', { name: /300 agents/ }).first()).toBeVisible();
 });
 
-test('a module link keeps the scenario where it fits and reveals the control', async ({
+test('a link to another module’s parameter opens its demo and reveals the control', async ({
   playground,
   page,
 }) => {
@@ -117,5 +117,5 @@ test('a module link keeps the scenario where it fits and reveals the control', a
   await page.getByRole('link', { name: 'Examples', exact: true }).click();
   await playground.open('playground?module=protocol.pbft&parameter=checkpointPeriod');
   await expect(page.getByRole('textbox', { name: /^Checkpoint/ })).toBeFocused();
-  await expect(playground.field('Agents')).toHaveValue('7');
+  await expect(playground.field('Agents')).toHaveValue('4');
 });

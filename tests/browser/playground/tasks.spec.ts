@@ -162,11 +162,10 @@ test('4. PBFT replaces Raft and tolerates one Byzantine replica of four, but not
   await expect(playground.title).toContainText('PBFT');
   await playground.click('Undo');
   await expect(playground.title).toContainText('Raft');
-  await playground.click('Redo');
+  await playground.open('playground?module=protocol.pbft&parameter=checkpointPeriod');
   await expect(playground.field('Agents')).toHaveValue('4');
-  await expect(playground.field('Byzantine agents')).toHaveValue('1');
-  await playground.click('All parameters');
   await page.getByRole('searchbox', { name: 'Find a parameter' }).fill('Byzantine');
+  await expect(playground.field('Byzantine agents')).toHaveValue('1');
   await playground.choose('Behaviour', 'Silent');
   await playground.seek(1);
   expect(await playground.lastValue('Committed commands')).toBeGreaterThan(10);
@@ -323,25 +322,32 @@ test('12. gossip runs among 10,000 agents', { tag: '@all' }, async ({ playground
   await expect(playground.view.getByRole('img', { name: /Who knows/ })).toBeVisible();
 });
 
-test('13. a scenario is built from blank, with title and charts following', async ({ playground }) => {
+test('13. a scenario is built from blank, and stays in Your work when another system opens', async ({
+  playground,
+  page,
+}) => {
   await playground.openExample('raft');
   await playground.click('New scenario');
   await playground.choose('Topology', 'Ring');
-  await playground.choose('Protocol', 'PBFT');
-  await expect(playground.title).toHaveText('PBFT · Ring');
-  await expect(playground.report).toContainText('Kept your settings: Ring.');
-  await playground.seek(1);
-  expect(await playground.lastValue('Committed commands')).toBeGreaterThan(0);
+  await playground.choose('Protocol', 'Flooding');
+  await expect(playground.title).toHaveText('Flooding · Ring');
+  await expect(playground.picker('Protocol').locator('[value=pbft]')).toHaveCount(0);
   await playground.click('Add mitigation');
-  await expect(playground.button(/Hedg.*needs an architecture/)).toBeDisabled();
-  await playground.page.keyboard.press('Escape');
+  await expect(playground.button(/Retransmission/)).toBeEnabled();
+  await expect(playground.button(/Hedg/)).toHaveCount(0);
+  await page.keyboard.press('Escape');
 
-  await playground.choose('Task', 'job-shop');
+  await playground.choose('Task', 'other systems');
+  const search = page.getByRole('combobox', { name: 'Search' });
+  await expect(search).toHaveValue('Task');
+  await search.fill('job shop');
+  await page
+    .getByRole('option', { name: /Task: / })
+    .first()
+    .click();
   await expect(playground.title).toHaveText(/job.shop/i);
   await playground.seek(1);
   expect(await playground.lastValue('Operations completed')).toBeGreaterThan(10);
-  expect(JSON.parse(await playground.download('Save')).scenario).toMatchObject({
-    topology: { id: 'ring' },
-    environment: { id: 'job-shop' },
-  });
+  await playground.click('Your work');
+  await expect(page.getByRole('dialog')).toContainText('Flooding · Ring');
 });

@@ -55,6 +55,7 @@ export function SearchDialog({ initialQuery = '' }: { initialQuery?: string }): 
     <Dialog title="Search" className="site-search" onClose={closeDialog}>
       <input
         data-autofocus
+        onFocus={({ target }) => query === initialQuery && target.select()}
         className="input"
         role="combobox"
         aria-label="Search"

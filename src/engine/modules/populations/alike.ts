@@ -25,6 +25,7 @@ export const alike = definePopulation<typeof params, null>({
   words: 'identical agents, uniform population',
   source: 'The homogeneous team; the baseline of arXiv:2512.08296.',
   params,
+  profile: { actsThrough: ['skilledWork'] },
   init(host, values) {
     const traits = createTraits(host, values, 1);
     traits.skill.fill(values.skill);

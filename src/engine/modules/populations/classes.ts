@@ -78,6 +78,7 @@ export const classes = definePopulation<typeof params, Uint8Array>({
   source:
     'Juries of unequal competence: Nitzan & Paroush, Optimal decision rules in uncertain dichotomous choice situations, 1982.',
   params,
+  profile: { actsThrough: ['skilledWork'] },
   channels: [
     {
       id: 'class',

@@ -74,6 +74,7 @@ export const specialists = definePopulation<typeof params, null>({
   source:
     'Division of labour by competence; Gerkey & Matarić, A formal analysis of task allocation, IJRR 23(9), 2004.',
   params,
+  profile: { actsThrough: ['skilledWork'] },
   channels: [
     {
       id: 'field',

@@ -64,6 +64,7 @@ export const spread = definePopulation<typeof params, null>({
   source:
     'Normal ability and log-normal speed; van der Linden, A hierarchical framework for modeling speed and accuracy, Psychometrika 72, 2007.',
   params,
+  profile: { actsThrough: ['skilledWork', 'timedWork'] },
   init(host, values) {
     const { kinds, models } = values;
     const traits = createTraits(host, values, kinds);

@@ -4,24 +4,24 @@ import { startFaultAtOnce } from '../../../../document/addedFaults.ts';
 import { describeAdjustments } from '../../../../document/adjustments.ts';
 import { runsOf } from '../../../../document/designs.ts';
 import { withoutIdleDesigns } from '../../../../document/idleDesigns.ts';
-import type { Family } from '../../../../document/parameters.ts';
+import { type Family, isListFamily, isSameValue, modulesOf } from '../../../../document/parameters.ts';
 import { keepPage } from '../../../../document/samePage.ts';
+import { formatQuantity } from '../../../../engine/contract/format.ts';
 import { finderOf } from '../../../../engine/contract/description.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import { keepAxis, type Planner } from '../../../../findings/points/keepAxis.ts';
-import type { chooseModule } from '../../../../worker/playground/chooseModule.ts';
+import type { Editor } from '../../../../worker/playground/editor.ts';
+import type { RunChange } from '../../../../worker/playground/sameResults.ts';
 import { describeIdleModule } from '../../../../worker/playground/noEffect.ts';
 import type { RestartOptions } from '../../store/edit.ts';
 import { reviseForRestart } from '../../store/revision.ts';
 import { acceptedSettings, type PlaygroundState } from '../../store/state.ts';
 import { viewForNewWork } from './demos.ts';
 
-/** The steps that need the engine, in this thread or in a worker. */
-export interface ChoiceService extends Planner {
-  chooseModule: (...args: Parameters<typeof chooseModule>) => Scenario | Promise<Scenario>;
-}
+/** The steps that need the engine. */
+export type ChoiceService = Planner & Pick<Editor, 'chooseModule' | 'describeNewGraph' | 'findSameResults'>;
 
-export type Restart = RestartOptions & { scenario: Scenario };
+type Restart = RestartOptions & { scenario: Scenario };
 
 export const contrastsSharing = (document: PlaygroundDocument): boolean =>
   runsOf(document).some(({ own }) => own?.includes('learner.shares'));
@@ -35,12 +35,41 @@ export function restartOnPage({ catalog, opened, document }: PlaygroundState, sc
   };
 }
 
-/** Why the module of this family can do nothing in any of the runs that have it. */
-function describeIdle({ catalog }: PlaygroundState, document: PlaygroundDocument, family: Family): string[] {
-  const reasons = [document, ...document.pinned.filter(({ linked }) => linked)].map(({ scenario }) =>
-    describeIdleModule(finderOf(catalog), scenario, family),
+/** The designs that the choice reaches, each before and after it. */
+function listChanges(before: PlaygroundDocument, after: PlaygroundDocument): RunChange[] {
+  return runsOf(after).flatMap(({ design, scenario, commands }, run) => {
+    const old = run === 0 ? before : before.pinned.find((one) => one.design === design);
+    if (!old || isSameValue(old.scenario, scenario)) return [];
+    return [
+      [
+        { scenario: old.scenario, commands: old.commands },
+        { scenario, commands },
+      ] as const,
+    ];
+  });
+}
+
+/** Why the choice changes no run, if that is so. A fault or mitigation gets a warning from the run itself. */
+async function explainNoEffect(
+  { catalog, document, horizon }: PlaygroundState,
+  revised: PlaygroundDocument,
+  family: Family,
+  service: ChoiceService,
+): Promise<string | undefined> {
+  const changes = listChanges(document, revised);
+  if (isListFamily(family) || changes.length === 0) return undefined;
+  const remark =
+    family === 'topology' && (await service.describeNewGraph(document.scenario, revised.scenario));
+  if (remark) return remark;
+  const reasons = changes.map(([, { scenario }]) => describeIdleModule(finderOf(catalog), scenario, family));
+  if (!reasons.includes(null)) return reasons[0] ?? undefined;
+  const seconds = await service.findSameResults(changes, horizon);
+  if (seconds === undefined) return undefined;
+  const [old, chosen] = [document, revised].map(
+    ({ scenario }) =>
+      modulesOf(catalog, scenario).find((one) => one.family === family)?.description.label ?? 'None',
   );
-  return reasons[0] === null || reasons.includes(null) ? [] : [reasons[0]];
+  return `No effect in the first ${formatQuantity(seconds, 's')}: with these settings, “${chosen}” acts exactly like “${old}”.`;
 }
 
 export async function planChoice(
@@ -54,11 +83,13 @@ export async function planChoice(
   const chosen = await service.chooseModule(before, family, id, horizon, contrastsSharing(document));
   const restart = restartOnPage(state, family === 'faults' ? startFaultAtOnce(catalog, chosen) : chosen);
   const revised = reviseForRestart(state, restart.scenario, restart).document;
-  const { scaling, notice } = await keepAxis(service, catalog, document, revised);
-  const lines = [
-    ...describeAdjustments(catalog, before, restart.scenario, family),
-    ...describeIdle(state, revised, family),
-    ...(notice ? [notice] : []),
-  ];
+  const [{ scaling, notice }, noEffect] = await Promise.all([
+    keepAxis(service, catalog, document, revised),
+    explainNoEffect(state, revised, family, service),
+  ]);
+  const lines = describeAdjustments(catalog, before, restart.scenario, family).concat(
+    noEffect ?? [],
+    notice ?? [],
+  );
   return { ...restart, view: { ...restart.view, ...(scaling && { scaling }) }, report: { lines } };
 }

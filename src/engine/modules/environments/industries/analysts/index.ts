@@ -66,6 +66,7 @@ export const analysts = defineEnvironment<typeof params, AnalystsState>({
     },
   },
   params,
+  profile: { ignoresSkill: true },
   // Messages and timers are in the order of their numbers in round.ts.
   messages: [
     { id: 'calls', label: 'Earlier forecasts', glyph: 'payload' },

@@ -41,7 +41,7 @@ export const moderation = defineEnvironment<typeof params, ModerationState>({
   words: 'entertainment, social media, recommender system, feed ranking, spam',
   source:
     'Clicks: Craswell et al., WSDM 2008; feed: Kveton et al. (CascadeUCB1), ICML 2015; metric: the violative view rate of platforms’ transparency reports.',
-  profile: { sendsMessages: false, hasOwnPicture: true },
+  profile: { ignoresSkill: true, sendsMessages: false, hasOwnPicture: true },
   demo: {
     topic: 'industries',
     tagline: 'Moderators remove harmful posts before they spread',

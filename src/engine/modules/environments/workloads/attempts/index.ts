@@ -67,7 +67,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
     'Questions for simulated LLMs whose accuracy and errors were measured on real models. Each attempt has a price.',
   source:
     'Beta-binomial attempts, with wrong answers as in Ewens 1972. Presets from the records of Best-of-Infinity, CRUXEval and DyLAN.',
-  profile: { usualArchitecture: 'sampling', maxAgents: 1000 },
+  profile: { usualArchitecture: 'sampling', maxAgents: 1000, ignoresSkill: true },
   demo: attemptsDemo,
   params,
   timers: ['arrival'],

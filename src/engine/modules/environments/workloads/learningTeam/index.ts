@@ -28,6 +28,7 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
   words: 'team design, generalists, specialists, orchestrator',
   source: 'Our own model, whose costs and success rates are assumed.',
   profile: {
+    ignoresSkill: true,
     sharesThroughProtocol: true,
     isFalsifiable: true,
     hasTimedWork: true,

@@ -49,6 +49,7 @@ export const notebook = defineEnvironment<typeof params, NotebookState>({
   source:
     'Our own model, after Xiong et al., arXiv:2505.16067 (agents follow their memories), and Zhang et al., arXiv:2605.12978 (rewriting degrades memories).',
   profile: {
+    ignoresSkill: true,
     sharesThroughProtocol: true,
     isFalsifiable: true,
     hasTimedWork: true,

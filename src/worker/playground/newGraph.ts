@@ -1,3 +1,5 @@
+/** What the choice of a topology does to the graph. */
+import { countAgents } from '../../document/differences.ts';
 import { edgeCount, type Graph, listNeighbours } from '../../engine/contract/graph.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { partsOf } from '../../engine/open.ts';
@@ -5,6 +7,8 @@ import { normalizeScenario } from '../../input/scenario.ts';
 
 /** A longer list would make the scenario's text field and its link unwieldy. */
 const MAX_COPIED_LINKS = 20_000;
+
+const graphOf = (scenario: Scenario): Graph => partsOf(normalizeScenario(scenario).scenario).graph;
 
 /** Node-link JSON if the graph has a layout or groups, and otherwise an edge list. */
 function writeGraph(graph: Graph): string {
@@ -27,11 +31,33 @@ function writeGraph(graph: Graph): string {
 
 /** The scenario on a custom graph of the same agents: a copy of its present graph, or a ring if that is too large. */
 export function withCustomGraph(scenario: Scenario): Scenario {
-  const build = (one: Scenario): Graph => partsOf(normalizeScenario(one).scenario).graph;
-  const present = build(scenario);
+  const present = graphOf(scenario);
   const graph =
     edgeCount(present) <= MAX_COPIED_LINKS
       ? present
-      : build({ ...scenario, agents: present.n, topology: { id: 'ring' } });
+      : graphOf({ ...scenario, agents: present.n, topology: { id: 'ring' } });
   return { ...scenario, agents: graph.n, topology: { id: 'given', graph: writeGraph(graph) } };
+}
+
+function haveSameLinks(a: Graph, b: Graph): boolean {
+  if (a.n !== b.n || edgeCount(a) !== edgeCount(b)) return false;
+  return (
+    a.complete ||
+    b.complete ||
+    (a.offsets.every((offset, i) => offset === b.offsets[i]) &&
+      a.targets.every((target, i) => target === b.targets[i]))
+  );
+}
+
+/** Says so if a new topology rounds the size, or has the former one's links, or is a custom graph without them. */
+export function describeNewGraph(before: Scenario, after: Scenario): string | undefined {
+  const [old, graph] = [before, after].map(graphOf);
+  if (graph.n !== old.n && after.agents === before.agents)
+    return `This topology has ${countAgents(graph.n)}.`;
+  const isSame = haveSameLinks(old, graph);
+  if (after.topology.id !== 'given')
+    return isSame ? 'At this size, it has the same links as the former topology.' : undefined;
+  return isSame
+    ? 'The custom graph starts with the same links as the former topology.'
+    : 'The former topology has too many links to copy, so the custom graph starts as a ring.';
 }

@@ -1,0 +1,67 @@
+import { expect, it } from 'vitest';
+import { restartOnPage } from '../../src/app/playground/controls/store/moduleChoice.ts';
+import { findRestored } from '../../src/app/playground/frame/store/restore.ts';
+import { reviseForRestart } from '../../src/app/playground/store/revision.ts';
+import type { PlaygroundState } from '../../src/app/playground/store/state.ts';
+import { exampleOf } from '../../src/document/links/exampleLink.ts';
+import { loadLink } from '../../src/document/links/load.ts';
+import { headingOf } from '../../src/document/presentation.ts';
+import { switchesOf } from '../../src/document/switches.ts';
+import type { Scenario, SingleFamily } from '../../src/engine/contract/scenario.ts';
+import { chooseModule } from '../../src/worker/playground/chooseModule.ts';
+import { catalog, stateOf } from '../helpers/demos.ts';
+
+const open = (example: string) => stateOf(loadLink(example).document);
+
+const restart = (state: PlaygroundState, scenario: Scenario): PlaygroundState => ({
+  ...state,
+  document: reviseForRestart(state, scenario, restartOnPage(state, scenario)).document,
+});
+
+const choose = (state: PlaygroundState, family: SingleFamily, id: string) =>
+  restart(state, chooseModule(state.document.scenario, family, id, 30));
+
+const switches = ({ document }: PlaygroundState) => switchesOf(document.display).map(({ label }) => label);
+
+it('another learner keeps the heading, stops, row and the switches that it has, but not the example’s answer', () => {
+  const start = open('hidden-picture');
+  const state = choose(start, 'learner', 'gossip-learning');
+  const { question, description } = headingOf(catalog, start.document);
+  const { sliderStops, rows, labels } = start.document.display ?? {};
+  expect(headingOf(catalog, state.document)).toMatchObject({ question, description });
+  expect(state.document.display).toMatchObject({ sliderStops, rows, labels });
+  expect(switches(state)).toContain('Liars');
+  expect(switches(state)).not.toContain('Don’t wait');
+  expect(exampleOf(state.document)).toBeUndefined();
+  expect(findRestored(state)?.example).toBe('hidden-picture');
+
+  const back = choose(choose(state, 'topology', 'ring'), 'learner', 'decentralized-sgd');
+  expect(exampleOf(back.document)?.id).toBe('hidden-picture');
+  expect(switches(back)).toEqual(switches(start));
+});
+
+it('another task keeps the switches and stops under a heading of its own', () => {
+  const state = choose(open('hidden-picture'), 'environment', 'quadratics');
+  expect(headingOf(catalog, state.document).title).not.toContain('picture');
+  expect(switches(state)).toContain('Liars');
+  expect(state.document.display?.sliderStops?.agents).toContain(48);
+  expect(state.document.display?.tally).toBeUndefined();
+});
+
+it('a switch moves with its fault when an earlier one is removed', () => {
+  const start = open('hidden-picture');
+  const { scenario } = start.document;
+  const { display } = restart(start, { ...scenario, faults: scenario.faults?.slice(1) }).document;
+  expect(display?.obstacles?.[0]).toMatchObject({
+    label: 'Liars',
+    path: 'faults.0.enabled',
+    amount: { path: 'faults.0.liars' },
+  });
+});
+
+it('no heading describes or names a module that has gone', () => {
+  const { question, description } = headingOf(catalog, choose(open('raft'), 'protocol', 'pbft').document);
+  expect(question).toBe('How do agents agree on a leader?');
+  expect(description).not.toContain('heartbeat');
+  expect(headingOf(catalog, choose(open('paxos-duel'), 'protocol', 'raft').document).title).toMatch(/^Raft/);
+});
