@@ -142,7 +142,7 @@ test('a longer download of modules shows its progress', async ({ lab, page }) =>
   expect(await readShare()).toBeLessThan(1);
   await release();
   await expect(progress).toBeHidden();
-  await expect(playground.field('Agents')).toHaveValue('16');
+  await expect(playground.field('Nodes')).toHaveValue('16');
 });
 
 // These tests leave out `lab`, which would fail on the browser's report of each lost request.

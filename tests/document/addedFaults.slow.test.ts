@@ -44,7 +44,7 @@ it('starts every scheduled fault with the run, and repeats it', () => {
   const scheduled = catalog.find(({ family }) => family === 'faults')!.parts.filter(({ timing }) => timing);
   expect(scheduled.length).toBeGreaterThan(5);
   for (const { id } of scheduled) {
-    const scenario = addFault({ ...gossip.scenario, agents: 8 }, id);
+    const scenario = addFault({ ...gossip.scenario, agents: 8, environment: { id: 'notebook' } }, id);
     const fault = modulesOf(catalog, scenario).find(({ path }) => path === 'faults.0')!;
     const periods = listFaultPeriods(fault, { scenario, commands: [] }, DURATION);
     expect(periods?.[0].time, id).toBe(0);

@@ -47,14 +47,16 @@ async function axisOf(document: PlaygroundDocument): Promise<string | undefined>
   return hasCurve(setup) ? setup.axis.path : undefined;
 }
 
-function differ(before: RunSpec, after: RunSpec, seconds: number): boolean {
+function differ(before: RunSpec, after: RunSpec, seconds: number, metrics: RegExp): boolean {
   const worlds = [before, after].map(({ scenario, commands }) =>
     openWorld(scenario, commands, { checks: false }),
   );
   return EVENT_STEPS.some((events) => {
     for (const world of worlds) world.advance(seconds, events);
     const [old, current]: Record<string, number>[] = worlds.map((world) => metricValues(world));
-    return Object.keys(old).some((id) => id in current && !Object.is(old[id], current[id]));
+    return Object.keys(old).some(
+      (id) => metrics.test(id) && id in current && !Object.is(old[id], current[id]),
+    );
   });
 }
 
@@ -80,13 +82,14 @@ it.each(choices)('$example with the $family $id', async ({ document, family, id 
   if (axis !== undefined && axis !== (await axisOf(revised)))
     expect(notice).toContain('can no longer be varied');
 
-  const hasEffect = runsOf(revised).some((run) => {
-    const earlier = runsOf(document).find(({ design }) => design === run.design);
-    return earlier !== undefined && differ(earlier, run, seconds);
-  });
-  if (!hasEffect) expect(notice).toMatch(/No effect|Carries nothing|the same links/);
-  // A declared reason must be true.
-  if (/No effect(:| until)/.test(notice)) expect(hasEffect).toBe(false);
+  const changes = (metrics: RegExp): boolean =>
+    runsOf(revised).some((run) => {
+      const earlier = runsOf(document).find(({ design }) => design === run.design);
+      return earlier !== undefined && differ(earlier, run, seconds, metrics);
+    });
+  // A declared reason must be true. A fault's own metrics describe the graph, whether or not the agents use it.
+  if (/No effect(:| until)/.test(notice)) expect(changes(/^(?!faults)/)).toBe(false);
+  else if (!/No effect in|Carries nothing|the same links/.test(notice)) expect(changes(/./)).toBe(true);
   if (notice.includes('acts exactly like')) coincidences.push(`${document.example}: ${notice}`);
 
   const reopened = loadText(encodeFile(revised), 'saved.json').document;

@@ -14,7 +14,7 @@ import { examples } from '../../../src/content/examples/index.ts';
 import { agentChartId, blankDocument, chartsOf, metricOfChart } from '../../../src/document/presentation.ts';
 import { describeAdjustments } from '../../../src/document/adjustments.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
-import type { Family } from '../../../src/document/family.ts';
+import { type Family, isListFamily } from '../../../src/document/family.ts';
 import { unavailableReason } from '../../../src/document/availability.ts';
 import { metricValues } from '../../../src/engine/kernel/outcome.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
@@ -26,9 +26,11 @@ import { isFullRun } from '../../helpers/sample.ts';
 
 const catalog = describeCatalog();
 const choicesIn = ({ scenario }: PlaygroundDocument) =>
-  catalog.flatMap(({ family }) =>
-    menuOf(catalog, scenario, family).flatMap(({ modules }) => modules.map(({ id }) => ({ family, id }))),
-  );
+  catalog
+    .flatMap(({ family }) =>
+      menuOf(catalog, scenario, family).flatMap(({ modules }) => modules.map(({ id }) => ({ family, id }))),
+    )
+    .filter(({ family, id }) => isListFamily(family) || id !== scenario[family]?.id);
 const MAX_EVENTS = 1_000_000;
 /** Each example is tried with one module in `STRIDE`, starting at a different one. */
 const STRIDE = isFullRun ? 1 : 29;
@@ -69,11 +71,13 @@ function anyMoves(scenario: Scenario, charts: readonly string[]): boolean {
 const standstills = [
   // Two liars among four replicas.
   { example: 'pbft', family: 'faults', id: 'byzantine', report: /Quorum intersection/ },
-  { example: 'hidden-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
-  { example: 'changing-picture', family: 'learner', id: 'fedavg', report: /Raise the round duration/ },
-  { example: 'changing-picture', family: 'learner', id: 'scaffold', report: /Raise the round duration/ },
   // Raft keeps the timeouts, which are shorter than a round trip.
   { example: 'paxos-duel', family: 'protocol', id: 'raft', report: /"protocol.leaderless":30,/ },
+  // So few agents in clusters have too few links.
+  ...['microservices', 'pbft', 'partition', 'raft-figure-8'].map(
+    (example) =>
+      ({ example, family: 'topology', id: 'stochastic-block', report: /cannot reach every agent/ }) as const,
+  ),
 ] as const;
 
 function failuresFrom(start: PlaygroundDocument, tried: ReturnType<typeof choicesIn>): string[] {
