@@ -6,7 +6,7 @@ import type { Scenario } from '../engine/contract/scenario.ts';
 import { formatCount } from './format.ts';
 import { formatParamValue } from './quantity.ts';
 import { nameInScenario } from './agentNames.ts';
-import { describeCommand, mergeDrags } from './markers.ts';
+import { describeCommand, mergeDrags, type Tense } from './markers.ts';
 import {
   type Catalog,
   findParameter,
@@ -42,8 +42,19 @@ function describeParameter(scenario: Scenario, { path, param, value }: Parameter
   return { path, text: `${param.label} = ${text}` };
 }
 
-const describeRunCommand = (catalog: Catalog, { scenario }: RunSpec, command: Command): string =>
-  describeCommand(catalog, scenario, command, (agent) => command.target ?? nameInScenario(scenario, agent));
+export const describeRunCommand = (
+  catalog: Catalog,
+  { scenario }: RunSpec,
+  command: Command,
+  tense?: Tense,
+): string =>
+  describeCommand(
+    catalog,
+    scenario,
+    command,
+    (agent) => command.target ?? nameInScenario(scenario, agent),
+    tense,
+  );
 
 const countLike = ({ description }: ScenarioModule, modules: readonly ScenarioModule[]): number =>
   modules.filter((one) => one.description === description).length;
@@ -143,10 +154,13 @@ export function joinRowDifferences(
   );
 }
 
+/** The list of keys fixes their order in the JSON. */
+const keyOf = (command: Command): string => JSON.stringify(command, Object.keys(command).sort());
+
+export const isSameCommand = (a: Command, b: Command): boolean => a.time === b.time && keyOf(a) === keyOf(b);
+
 /** The commands that `others` does not contain. */
 export function commandsWithout(commands: readonly Command[], others: readonly Command[]): Command[] {
-  // The list of keys fixes their order in the JSON.
-  const keyOf = (command: Command): string => JSON.stringify(command, Object.keys(command).sort());
   const known = new Set(others.map(keyOf));
   return commands.filter((command) => !known.has(keyOf(command)));
 }

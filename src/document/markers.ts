@@ -22,6 +22,7 @@ export interface Marker {
 export type FailureOf = (command: Command) => string | undefined;
 
 type AgentName = (agent: number) => string;
+export type Tense = 'past' | 'present';
 
 /** "times out", "gets skill 0.2". */
 function describeModuleAction(catalog: Catalog, scenario: Scenario, command: Command): string | undefined {
@@ -44,7 +45,7 @@ export function describeCommand(
   scenario: Scenario,
   command: Command,
   name: AgentName = (agent) => command.target ?? `Agent ${agent}`,
-  tense: 'past' | 'present' = 'past',
+  tense: Tense = 'past',
 ): string {
   const { agent, from, to = 0, path = '', value = '' } = command;
   const param = findParameter(catalog, scenario, path)?.param;

@@ -1,4 +1,5 @@
 import type { Command } from '../../engine/contract/command.ts';
+import { CLOSED_BY } from '../../engine/contract/lasting.ts';
 import type { JsonObject } from '../../engine/contract/values.ts';
 import {
   type FieldRule,
@@ -27,6 +28,7 @@ const rules: Record<keyof Command, FieldRule> = {
   aliases: listOf(shortText, 'a list of names'),
   role: oneOf(['leader']),
   since: nonNegative,
+  ends: oneOf(Object.keys(CLOSED_BY)),
   action: shortText,
   from: wholeNumber,
   to: wholeNumber,

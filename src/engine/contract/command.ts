@@ -37,6 +37,8 @@ export interface Command {
   role?: 'leader';
   /** For `restart` and `heal`: ends only the effect of the command with this time, so that overlapping ones go on. */
   since?: number;
+  /** With `since`: the kind of that command, as an agent can be isolated and slowed at one instant. */
+  ends?: Command['do'];
   action?: string;
   from?: number;
   to?: number;

@@ -17,7 +17,8 @@ export const aimOf = ({ agent, from, to = from }: Command): number | string | un
 export const closes = (closing: Command, lasting: Command): boolean =>
   CLOSED_BY[lasting.do] === closing.do &&
   aimOf(lasting) === aimOf(closing) &&
-  (closing.since ?? lasting.time) === lasting.time;
+  (closing.since ?? lasting.time) === lasting.time &&
+  (closing.ends ?? lasting.do) === lasting.do;
 
 /** The positions of those lasting commands whose effect `closing` ends. */
 export function locateEnded(open: readonly Command[], closing: Command): number[] {

@@ -137,7 +137,36 @@ describe('overlapping effects', () => {
     expect(periodsOf(document)).toEqual([
       [1, 3],
       [2, 3],
+      [3, undefined],
     ]);
+    for (const removed of [0, 1])
+      expect(listRestarts(edit(document, (items) => removeItems([items[removed]])))).toEqual([3]);
+  });
+
+  it('keep their scheduled end after an early Recover', () => {
+    const document = scheduled([...lasting(crash, 1, 5), restart]);
+    expect(listRestarts(edit(document, ([item]) => moveItems([item], 3)))).toEqual([8]);
+    expect(edit(document, ([item]) => removeItems([item])).commands).toEqual([restart]);
+  });
+
+  it('of two kinds that begin at one instant each keep their own end, also in a link', () => {
+    const slow: Command = { time: 1, do: 'slow', agent: 2, value: 4 };
+    const both = scheduled([...lasting({ ...crash, do: 'isolate' }, 1, 3), slow]);
+    const { document } = loadLink(encodeLink(both));
+    expect(periodsOf(document)).toEqual([
+      [1, 3],
+      [1, Infinity],
+    ]);
+    const live = drive(raft, document.commands);
+    live.seek(4);
+    expect(live.session.world.links.agentFactors.get(2)).toBe(4);
+  });
+
+  it('that begin alike are removed one by one in a linked run too', () => {
+    const both = scheduled([crash, ...lasting(crash, 1, 3)]);
+    const linked = { ...both, pinned: [{ scenario: raft, commands: both.commands, linked: true }] };
+    const { commands, pinned } = edit(linked, (items) => removeItems([items[1]]));
+    expect([commands, pinned[0].commands]).toEqual([[crash], [crash]]);
   });
 
   it.each([
@@ -187,7 +216,7 @@ describe('an edit', () => {
 
   it('sets and removes a duration', () => {
     const bounded = edit(documentOf([crash]), ([item]) => setDuration(item, 2));
-    expect(bounded.commands).toEqual([crash, { ...restart, since: 1 }]);
+    expect(bounded.commands).toEqual([crash, { ...restart, since: 1, ends: 'crash' }]);
     expect(edit(bounded, ([item]) => setDuration(item, 0)).commands).toEqual([crash]);
   });
 

@@ -40,7 +40,7 @@ export function closingCommand(
     from === undefined
       ? agent !== undefined && { agent, ...(target && { target }), ...(aliases && { aliases }) }
       : { from, to };
-  return closing && { time, do: closing, ...aim, since };
+  return closing && { time, do: closing, ...aim, since, ends: name };
 }
 
 /** A message is identified by its arrival time, so a command that names one cannot move. */
@@ -49,8 +49,8 @@ export const isMovable = ({ commands }: ScheduledItem): boolean => !commands.som
 /** The commands of one item. */
 type Group = Pick<ScheduledItem, 'end' | 'closing'> & { commands: Command[] };
 
-/** Ends the `open` groups that a command undoes. Returns whether it is the closing command of one, and so no item itself. */
-function endEffects(open: Set<Group>, command: Command): boolean {
+/** Ends the `open` groups that a command undoes, and returns them. */
+function endEffects(open: Set<Group>, command: Command): Group[] {
   const groups = [...open];
   const ended = locateEnded(
     groups.map(({ commands }) => commands[0]),
@@ -60,9 +60,24 @@ function endEffects(open: Set<Group>, command: Command): boolean {
     group.end = command.time;
     open.delete(group);
   }
-  const closed = ended.findLast(({ commands }) => closes(command, commands[0]));
-  if (closed) closed.closing = command;
-  return closed !== undefined;
+  return ended;
+}
+
+/**
+ * The group with which a command is moved and removed. A scheduled end belongs to its start, even if that effect was ended
+ * earlier. A Recover that ends several effects, or one with a scheduled end, belongs to none.
+ */
+function findClosed(
+  groups: readonly Group[],
+  ended: readonly Group[],
+  scheduledEnds: readonly Command[],
+  command: Command,
+): Group | undefined {
+  const isClosed = ({ commands, closing }: Group): boolean => !closing && closes(command, commands[0]);
+  if (command.since !== undefined) return groups.findLast(isClosed);
+  const [only, ...others] = ended.filter(isClosed);
+  if (!only || others.length > 0) return undefined;
+  return scheduledEnds.some((end) => closes(end, only.commands[0])) ? undefined : only;
 }
 
 /** A partition or slowdown replaces an earlier one, which comes back only if the later one has an end of its own. */
@@ -88,9 +103,13 @@ function continuesDrag({ commands }: Group, command: Command, gap: number): bool
 function groupCommands(commands: readonly Command[], gap: number, display?: DisplaySettings): Group[] {
   const groups: Group[] = [];
   const open = new Set<Group>();
+  const scheduledEnds = commands.filter(({ since }) => since !== undefined);
   for (const command of commands) {
-    const isClosing = endEffects(open, command);
-    if (isClosing) continue;
+    const closed = findClosed(groups, endEffects(open, command), scheduledEnds, command);
+    if (closed) {
+      closed.closing = command;
+      continue;
+    }
     const latest = groups.at(-1);
     const isPartOfSwitch = followsSwitch(display, command, latest?.commands.at(-1));
     if (latest && (isPartOfSwitch || continuesDrag(latest, command, gap))) latest.commands.push(command);
