@@ -1,5 +1,6 @@
 /** Names a run after the one setting that tells it from others, in the words of that setting's control. */
 import { inSentence } from '../analysis/studies/sweep/format.ts';
+import type { StandIn } from '../content/examples/finding.ts';
 import type { DisplaySettings } from '../content/schema/display.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import type { Difference } from './differences.ts';
@@ -12,12 +13,23 @@ import { nameLimit } from './settingNames.ts';
 import { rowLimits } from '../content/schema/rows.ts';
 import { findOptionAt } from './rows.ts';
 
+export interface RunName {
+  label: string;
+  /** The differences from which the label was made, as "Fanout 3, loss 10%" is from two. None for one that was given. */
+  namedBy: readonly Difference[];
+  /** Set if no setting names the run, and its label only says which run it is. */
+  standIn?: StandIn;
+}
+
+export const asGiven = (label: string | undefined): RunName | undefined =>
+  label === undefined ? undefined : { label, namedBy: [] };
+
 /** A longer name of a module or a setting is shortened, if it can be. */
 export const MAX_NAME_LENGTH = 24;
 /** For the generated name of a run. The examples' own labels are as long. Names that were typed or stored stay whole. */
 export const MAX_RUN_NAME_LENGTH = 32;
 
-/** The names of runs that no single setting tells apart. */
+/** The names of runs that nothing tells apart. */
 export const CURRENT = 'Current';
 export const KEPT = 'Kept';
 export const EARLIER = 'Earlier settings';
@@ -86,9 +98,9 @@ function shorten(name: string, room: number): string {
 }
 
 /** "Fanout 3, loss 10%". Names that do not fit are counted, as in "SARSA + 2 more", since one of them may decide. */
-export function joinNames([first, ...others]: readonly string[]): string {
-  const all = [first, ...others.map(inSentence)].join(', ');
-  if (all.length <= MAX_RUN_NAME_LENGTH) return all;
+export function joinNames([first, ...others]: readonly string[], join = ', '): string {
+  const all = [first, ...others.map(inSentence)];
+  if (all.join(', ').length <= MAX_RUN_NAME_LENGTH) return all.join(join);
   const rest = others.length > 0 ? ` + ${others.length} more` : '';
   return `${shorten(first, MAX_RUN_NAME_LENGTH - rest.length)}${rest}`;
 }
@@ -112,7 +124,8 @@ export function nameOnlyDifference(
   display: DisplaySettings | undefined,
   scenario: Scenario,
   differences: readonly Difference[],
-): string | undefined {
-  const names = [...new Set(differences.map((one) => nameSetting(catalog, display, scenario, one)))];
-  return names.length === 1 && names[0].length <= MAX_RUN_NAME_LENGTH ? names[0] : undefined;
+): RunName | undefined {
+  const [label, ...others] = new Set(differences.map((one) => nameSetting(catalog, display, scenario, one)));
+  if (label === undefined || others.length > 0 || label.length > MAX_RUN_NAME_LENGTH) return undefined;
+  return { label, namedBy: differences.slice(0, 1) };
 }

@@ -13,7 +13,7 @@ import { familyAt } from '../../document/options.ts';
 import { findParameter, isShare, ownerOf, withLiveValues } from '../../document/parameters.ts';
 import { hasStage } from '../../document/presentation.ts';
 import { locateSelected } from '../../document/selectedRun.ts';
-import { CURRENT, KEPT } from '../../document/shortNames.ts';
+import { joinNames, nameSetting } from '../../document/shortNames.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
 import { type Line, readFinding } from '../finding.ts';
 import { formatPlotted } from '../../document/format.ts';
@@ -23,7 +23,6 @@ import { isRunLength } from '../moment.ts';
 import { dropGlosses, wordMeasure } from '../phrases.ts';
 import { type PlannedVariant, type ScalingSetup, usualMeasureId } from '../points/setup.ts';
 import { costAxisOf } from '../points/studies.ts';
-import { isKept } from '../curves/quoted.ts';
 import {
   findQuotedSize,
   findRoundedSize,
@@ -111,22 +110,19 @@ function readSolved({ variant, samples }: SimulatedCurve, at: number): number | 
 }
 
 /**
- * What a sentence calls a design. A label that states one setting becomes "the setup with…", unless it is a module or an
- * option, which is a noun already. A label that lists several gives way to "Current" or, for the only kept run, "Kept".
+ * What a sentence calls a design. A label that states settings becomes "the setup with…", unless it is one module or
+ * option, which is a noun already.
  */
 function readName(
-  setup: ScalingSetup,
+  { catalog, document }: ScalingSetup,
   { label, variant }: SimulatedCurve,
 ): Pick<Design, 'label' | 'standIn' | 'isNamedBySetting'> {
-  const { catalog, variants } = setup;
-  const { scenario, namedBy = [], standIn } = variant;
+  const { scenario, commands, namedBy = [], standIn } = variant;
   if (namedBy.length === 0) return { label, standIn };
   if (namedBy.length > 1) {
-    const kept = variants.filter((one) => isKept(setup, { variant: one }));
-    if (variant.index === 0) return { label: CURRENT, standIn: 'current' };
-    return kept.length === 1 && kept[0].index === variant.index
-      ? { label: KEPT, standIn: 'kept' }
-      : { label };
+    const settings = withLiveValues(scenario, commands);
+    const names = namedBy.map((one) => nameSetting(catalog, document.display, settings, one));
+    return { label: joinNames(names, ' and '), isNamedBySetting: true };
   }
   const [{ path, missing }] = namedBy;
   const isNoun =
