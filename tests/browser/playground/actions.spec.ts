@@ -36,3 +36,16 @@ test('a new learner reaches both runs, which keep their names', async ({ playgro
     .toEqual(['sarsa', 'sarsa']);
   await expect(page.locator('.playground-run-name')).toHaveText(['Sharing', 'No sharing']);
 });
+
+test('a crash names a run beside a kept one, until it is undone', async ({ playground, page }) => {
+  const names = page.locator('.playground-pane .playground-run-name');
+  await playground.openExample('raft');
+  await playground.click('Keep this run');
+  const before = await names.allTextContents();
+  await playground.inspect(2);
+  await playground.click('Crash');
+  await expect(names).toHaveText([/ crashes$/, 'No action']);
+  await page.screenshot({ path: 'tests/output/named.png' });
+  await playground.click('Undo');
+  await expect(names).toHaveText(before);
+});
