@@ -53,7 +53,9 @@ export function renumberCommand(world: WorldContext, command: Command): Command 
  * if the place is vacant, as during an election. In a run without leaders, the command keeps its agent.
  */
 export function aimAtLeader(world: WorldContext, commands: Command[], index: number): boolean {
-  const { agent: former = -1 } = commands[index];
+  const { agent: former = -1, since } = commands[index];
+  // A scheduled end was aimed together with its start.
+  if (since !== undefined) return true;
   const leaders = listLeaders(world);
   if (leaders.includes(former) || !world.layers[0].host.knowsRole?.('leader')) return true;
   if (leaders.length === 0) return false;

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
+import { resizeCommands } from '../../../src/document/resizing.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
 import type { Choice } from '../../../src/engine/contract/scenario.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
@@ -160,6 +161,12 @@ describe('overlapping effects', () => {
     const live = drive(raft, document.commands);
     live.seek(4);
     expect(live.session.world.links.agentFactors.get(2)).toBe(4);
+  });
+
+  it('end a crash of the leader in a group that lacks its number', () => {
+    const document = scheduled(lasting({ ...crash, agent: 4, role: 'leader' }, 1, 3));
+    const commands = resizeCommands(document, 3);
+    expect(listRestarts({ ...document, scenario: { ...raft, agents: 3 }, commands })).toEqual([3]);
   });
 
   it('that begin alike are removed one by one in a linked run too', () => {

@@ -32,13 +32,18 @@ export interface ScheduledItem {
 
 /** The command that would end the effect of another, or undefined if none does. */
 export function closingCommand(
-  { do: name, time: since, agent, target, aliases, from, to }: Command,
+  { do: name, time: since, agent, target, aliases, role, from, to }: Command,
   time: number,
 ): Command | undefined {
   const closing = CLOSED_BY[name];
   const aim =
     from === undefined
-      ? agent !== undefined && { agent, ...(target && { target }), ...(aliases && { aliases }) }
+      ? agent !== undefined && {
+          agent,
+          ...(target && { target }),
+          ...(aliases && { aliases }),
+          ...(role && { role }),
+        }
       : { from, to };
   return closing && { time, do: closing, ...aim, since, ends: name };
 }
