@@ -183,7 +183,7 @@ test('5. a pinned Q-learning curve stays while learning rate and exploration cha
   await playground.type('Learning rate α', '0.2');
   await playground.type('Exploration rate ε', '0.9');
   await playground.seek(1);
-  const pinned = await playground.lastValue('Episode length', 'Kept');
+  const pinned = await playground.lastValue('Episode length', 'Learning rate α 0.5');
   expect(pinned).toBeLessThan(30);
   expect(await playground.lastValue('Episode length')).toBeGreaterThan(pinned);
   await playground.inspect(0);
