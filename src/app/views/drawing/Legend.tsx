@@ -46,24 +46,34 @@ interface LegendProps {
 const isCutOff = (list: HTMLElement): boolean =>
   getComputedStyle(list).overflowY === 'hidden' && list.scrollHeight > list.clientHeight + MAX_OVERHANG;
 
-/** How many of a list's last entries must go for the others to fit. It starts again from 0 when `content` changes. */
-function useOverflowCount(list: HTMLElement | null, content: string, limit: number): number {
-  const [room, setRoom] = useState('');
+interface Overflow {
+  /** How many of a list's last entries must go for the others to fit. */
+  count: number;
+  /** True while a list that overflowed is laid out whole again, which is never painted. */
+  isTrial: boolean;
+}
+
+/** The count starts again from 0 when `content` changes, or the size of the list or of an entry. */
+function useOverflow(list: HTMLElement | null, content: string, limit: number): Overflow {
+  const [resizes, setResizes] = useState(0);
   const [overflow, setOverflow] = useState({ key: '', count: 0 });
-  const key = `${room} ${content}`;
+  const key = `${resizes} ${content}`;
   const count = overflow.key === key ? overflow.count : 0;
-  useLayoutEffect(() => {
-    if (!list) return undefined;
-    const observer = new ResizeObserver(() => setRoom(`${list.clientWidth}×${list.clientHeight}`));
-    observer.observe(list);
-    return () => observer.disconnect();
-  }, [list]);
+  const isTrial = count < overflow.count;
   // Each round takes one entry away, all before the browser paints.
   useLayoutEffect(() => {
+    if (!list) return undefined;
+    const needed = count < limit && isCutOff(list) ? count + 1 : count;
     // oxlint-disable-next-line react/set-state-in-effect -- only the laid-out list tells what fits
-    if (list && count < limit && isCutOff(list)) setOverflow({ key, count: count + 1 });
-  }, [list, key, count, limit]);
-  return count;
+    if (needed > count || isTrial) setOverflow({ key, count: needed });
+    const boxes = [list, ...list.children];
+    const measure = (): string => boxes.map((box) => `${box.clientWidth}×${box.clientHeight}`).join();
+    const fitted = measure();
+    const observer = new ResizeObserver(() => measure() !== fitted && setResizes((before) => before + 1));
+    for (const box of boxes) observer.observe(box);
+    return () => observer.disconnect();
+  }, [list, key, count, isTrial, limit]);
+  return { count, isTrial };
 }
 
 const listEntries = (items: readonly LegendItem[]): ReactNode[] =>
@@ -92,15 +102,18 @@ export const Legend = memo(function LegendList(props: LegendProps): ReactNode {
   ].filter(Boolean);
   const total = items.length + remarks.length;
   const content = JSON.stringify([items.map(({ label }) => label), note, hint, folded.length]);
-  const fitting = total - useOverflowCount(list, content, total);
+  const { count, isTrial } = useOverflow(list, content, total);
+  const fitting = total - count;
   if (total + folded.length === 0) return null;
   const rest = [...items.slice(fitting), ...folded];
   const fittingRemarks = Math.max(0, fitting - items.length);
+  const hasMenu = rest.length > 0 || count > 0;
   return (
     <ul ref={setList} className="viz-legend" aria-label="Legend">
       {listEntries(items.slice(0, fitting))}
-      {(rest.length > 0 || fitting < total) && (
-        <li>
+      {/* It outlasts a trial, or else it would close and lose the focus whenever an entry comes or goes. */}
+      {(hasMenu || isTrial) && (
+        <li style={hasMenu ? undefined : { display: 'none' }}>
           <Menu label={rest.length > 0 ? `${rest.length} more` : 'Note'} className="link">
             <ul className="viz-legend" aria-label="Legend">
               {listEntries(rest)}
