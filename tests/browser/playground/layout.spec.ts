@@ -183,6 +183,48 @@ for (const id of ['strong-model', 'turned'])
     await expect(legend.locator('.viz-swatch').nth(entryCount - 1)).toBeVisible();
   });
 
+test('a phone’s legend refits when More shows its remarks, and keeps its menu open and in focus', async ({
+  playground,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.open('playground?example=turned');
+  const legend = playground.view.getByRole('list', { name: 'Legend' }).first();
+  const more = legend.getByRole('button', { name: /^\d+ more$/ });
+  await expect(more).toHaveText('1 more');
+  await playground.button('More').click();
+  await expect(legend).toContainText('(a sample)', { useInnerText: true });
+  await expect(more).toBeInViewport({ ratio: 0.9 });
+  await playground.button('Less').click();
+  await expect(more).toHaveText('1 more');
+
+  await more.press('Enter');
+  await page.setViewportSize({ width: 330, height: 664 });
+  await expect(more).toHaveText('2 more');
+  await expect(more).toBeFocused();
+  await expect(legend.getByText('Honest')).toBeVisible();
+});
+
+test('a mark breaks no word of a name in a phone’s three columns', async ({ playground, page }) => {
+  await playground.open('playground?example=talk');
+  const header = page.locator('.playground-pane header', { hasText: 'Cheapest' });
+  for (const width of [390, 320]) {
+    await page.setViewportSize({ width, height: 664 });
+    await expect(page.locator('.playground-narrow')).toBeVisible();
+    const lineCount = await header.getByText('Hub', { exact: true }).evaluate((name) => {
+      const range = document.createRange();
+      range.selectNodeContents(name);
+      return range.getClientRects().length;
+    });
+    expect(lineCount).toBe(1);
+  }
+});
+
+test('a time chart without a band says that its lines are means', async ({ playground, page }) => {
+  await playground.open('playground?example=turned');
+  await expect(page.locator('.viz-heading', { hasText: 'Over time' })).toContainText('mean of 6 runs');
+});
+
 test('a curve against steps holds still while the runs play', { tag: '@all' }, async ({
   playground,
   page,
