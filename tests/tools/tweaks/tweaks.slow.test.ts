@@ -56,7 +56,7 @@ describe('the Scaling tab after a tweak', { timeout: TIMEOUT_MS }, () => {
   it('says only that runs fail where they do, and the sweep would object to more', async () => {
     const tab = await open(tweakNamed('workflow-patterns environment.failureRate=0.46'));
     const [curve] = tab.curves;
-    expect(readSentences(tab, curve)).toMatch(/^At \d+ cop(y|ies), \d+% of runs fail or do not end\.$/);
+    expect(readSentences(tab, curve)).toMatch(/^At \d+ cop(y|ies), \d+% of runs fail or have not ended\.$/);
     expect(curve.points.map(({ n }) => n)).toEqual([1]);
     expect(curve.failing).toHaveLength(4);
     const credulous = { ...curve, ...createCurve('', measurementsOf(curve.samples)) };

@@ -11,7 +11,7 @@ import type { Totals, WorkflowState } from './state.ts';
 
 type Description = Pick<Metric, 'id' | 'label' | 'unit' | 'help' | 'primary' | 'kind' | 'better'>;
 
-const leavesOut = { metric: 'unserved', clause: 'of runs fail or do not end' };
+const leavesOut = { metric: 'unserved', clause: 'of runs fail or have not ended' };
 
 const countServed = ({ runs, failed }: Totals): number => runs - failed;
 
