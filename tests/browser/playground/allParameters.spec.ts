@@ -115,6 +115,9 @@ test('a phone closes the panel for an editor', { tag: '@all' }, async ({ playgro
   await group(page, 'Task').getByRole('button', { name: 'Edit map' }).click();
   await expect(playground.button('Done editing')).toBeVisible();
   await expect(headings(page)).toHaveCount(0);
+  const map = page.getByRole('application', { name: 'Map editor' });
+  await expect.poll(async () => (await map.boundingBox())?.height).toBeGreaterThan(150);
+  await expect(page.locator('.viz-environment .viz-legend')).toBeInViewport({ ratio: 1 });
 });
 
 test('no menu offers faults to a task on which none can act', { tag: '@all' }, async ({
