@@ -3,6 +3,7 @@
  * itself in `own`, and two designs share every setting that neither lists, whatever their values are at present.
  */
 import type { PinnedRun } from '../content/schema/document.ts';
+import { finderOf } from '../engine/contract/description.ts';
 import {
   type Choice,
   type Scenario,
@@ -13,6 +14,7 @@ import {
 } from '../engine/contract/scenario.ts';
 import { checkValue } from '../engine/contract/values.ts';
 import { scenarioDifferences } from './differences.ts';
+import { fitsSystem } from './fit.ts';
 import { worksAlone } from './options.ts';
 import {
   type Catalog,
@@ -55,6 +57,15 @@ export function shares(catalog: Catalog, run: Design, source: Design, path: stri
   const counterpart = findCounterpart(catalog, run.scenario, source.scenario, path);
   return !owns(run, counterpart?.path ?? path) && !owns(source, path);
 }
+
+/**
+ * Whether `run` can move to the new environment of `source`. Its modules must fit, and what sets it apart must not be
+ * in the old environment. Of larger groups than that of `source`, nothing says that the environment has room for them.
+ */
+export const canTakeEnvironment = (catalog: Catalog, run: Design, source: Design): boolean =>
+  !differInFamily(run, source, 'environment') &&
+  fitsSystem(finderOf(catalog), run.scenario, 'environment', source.scenario.environment.id) &&
+  (run.scenario.agents <= source.scenario.agents || shares(catalog, run, source, 'agents'));
 
 /** Whether a scenario has a parameter that its other settings have put out of effect. */
 export const isHidden = (catalog: Catalog, scenario: Scenario, path: string): boolean =>
@@ -131,6 +142,13 @@ function inheritList(run: Design, source: Design, family: SeveralFamily): Choice
   return [...matched, ...unmatched.filter(({ id }) => isOwned(id))];
 }
 
+/** A custom graph fixes the number of agents, so a run with a size of its own keeps the topology that it has. */
+const cannotTakeGraph = (catalog: Catalog, run: Design, source: Design): boolean =>
+  source.scenario.topology.id === 'given' &&
+  run.scenario.topology.id !== 'given' &&
+  run.scenario.agents !== source.scenario.agents &&
+  !shares(catalog, run, source, 'agents');
+
 /** The run's scenario with everything that it shares with `source`. It is the same object if nothing changes. */
 export function inherit(catalog: Catalog, run: Design, source: Design): Scenario {
   let { scenario } = run;
@@ -142,8 +160,10 @@ export function inherit(catalog: Catalog, run: Design, source: Design): Scenario
       family,
       differInFamily(run, source, family) ? inheritList(run, source, family) : source.scenario[family],
     );
+  const keepsOwnGraph = cannotTakeGraph(catalog, run, source);
   for (const family of single)
-    if (!differInFamily(run, source, family)) take(family, source.scenario[family]);
+    if (!differInFamily(run, source, family) && !(family === 'topology' && keepsOwnGraph))
+      take(family, source.scenario[family]);
   for (const field of ['agents', 'seed'] as const)
     if (shares(catalog, { scenario, own: run.own }, source, field)) take(field, source.scenario[field]);
 

@@ -3,11 +3,14 @@ import { restartOnPage } from '../../src/app/playground/controls/store/moduleCho
 import { findRestored } from '../../src/app/playground/frame/store/restore.ts';
 import { reviseForRestart } from '../../src/app/playground/store/revision.ts';
 import type { PlaygroundState } from '../../src/app/playground/store/state.ts';
+import { runsOf } from '../../src/document/designs.ts';
+import { runLabels } from '../../src/document/lineup.ts';
 import { exampleOf } from '../../src/document/links/exampleLink.ts';
 import { loadLink } from '../../src/document/links/load.ts';
 import { headingOf } from '../../src/document/presentation.ts';
 import { switchesOf } from '../../src/document/switches.ts';
 import type { Scenario, SingleFamily } from '../../src/engine/contract/scenario.ts';
+import { openWorld } from '../../src/engine/open.ts';
 import { chooseModule } from '../../src/worker/playground/chooseModule.ts';
 import { catalog, stateOf } from '../helpers/demos.ts';
 
@@ -64,4 +67,30 @@ it('no heading describes or names a module that has gone', () => {
   expect(question).toBe('How do agents agree on a leader?');
   expect(description).not.toContain('heartbeat');
   expect(headingOf(catalog, choose(open('paxos-duel'), 'protocol', 'raft').document).title).toMatch(/^Raft/);
+});
+
+it('compared designs move to another task together, and stay side by side', () => {
+  const start = open('shared-q-learning');
+  const { document } = choose(start, 'environment', 'corridor');
+  expect(document.pinned.map(({ scenario }) => scenario)).toEqual([
+    { ...start.document.pinned[0].scenario, environment: document.scenario.environment },
+  ]);
+  expect(document.view.main).toBe('compare');
+  expect(runLabels(catalog, document)).toEqual(['Sharing', 'No sharing']);
+});
+
+it('a design that differs only in the old task does not move to another', () => {
+  const start = open('fedavg');
+  expect(start.document.pinned).toHaveLength(1);
+  expect(choose(start, 'environment', 'quadratics').document.pinned).toEqual([]);
+});
+
+it.each(['team-designs', 'debate-or-vote'])('a custom graph leaves each design of %s its size', (example) => {
+  const sizes = ({ document }: PlaygroundState) =>
+    runsOf(document).map(({ scenario }) => openWorld(scenario).n);
+  const start = open(example);
+  const drawn = choose(start, 'topology', 'given');
+  expect(sizes(drawn)).toEqual(sizes(start));
+  const { document } = choose(drawn, 'topology', 'ring');
+  for (const { scenario } of document.pinned) expect(scenario.topology.id).toBe('ring');
 });

@@ -2,6 +2,7 @@
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { startFaultAtOnce } from '../../../../document/addedFaults.ts';
 import { describeAdjustments } from '../../../../document/adjustments.ts';
+import { viewSideBySide } from '../../../../document/comparison.ts';
 import { runsOf } from '../../../../document/designs.ts';
 import { withoutIdleDesigns } from '../../../../document/idleDesigns.ts';
 import { type Family, isListFamily, isSameValue, modulesOf } from '../../../../document/parameters.ts';
@@ -28,11 +29,15 @@ export const contrastsSharing = (document: PlaygroundDocument): boolean =>
 
 /** The restart with other modules, on the same page. */
 export function restartOnPage({ catalog, opened, document }: PlaygroundState, scenario: Scenario): Restart {
-  return {
-    scenario,
-    view: viewForNewWork(catalog, document, scenario),
-    adapt: (revised) => withoutIdleDesigns(catalog, opened, keepPage(catalog, opened, document, revised)),
-  };
+  function adapt(revised: PlaygroundDocument): PlaygroundDocument {
+    const page = withoutIdleDesigns(catalog, opened, keepPage(catalog, opened, document, revised));
+    // Another task brings its own picture, in which the designs stay side by side.
+    const hasLeftComparison = document.view.main === 'compare' && page.view.main !== 'compare';
+    return hasLeftComparison && page.pinned.some(({ linked }) => linked)
+      ? { ...page, view: viewSideBySide(page.view) }
+      : page;
+  }
+  return { scenario, view: viewForNewWork(catalog, document, scenario), adapt };
 }
 
 /** The designs that the choice reaches, each before and after it. */
