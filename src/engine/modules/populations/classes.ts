@@ -64,6 +64,7 @@ const params = {
     default: 1,
     min: 1,
     max: 16,
+    needs: 'skilledWork',
   }),
   ...commonTraitParams,
 };

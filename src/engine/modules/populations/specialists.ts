@@ -11,6 +11,7 @@ const params = {
     default: 3,
     min: 1,
     max: 16,
+    needs: 'skilledWork',
   }),
   own: number({
     label: 'Skill in specialty',

@@ -22,13 +22,15 @@ const params = {
     step: 0.01,
     needs: 'skilledWork',
   }),
-  law: skillDistributionParam,
+  // Skills are drawn before speeds, so their law and number decide which speeds the agents get.
+  law: { ...skillDistributionParam, needs: 'work' as const },
   kinds: integer({
     label: 'Skill types',
     help: 'Number of types of work. An agent’s skill is drawn independently for each.',
     default: 1,
     min: 1,
     max: 16,
+    needs: 'work',
   }),
   models: integer({
     label: 'Distinct agents',
