@@ -59,12 +59,16 @@ test('Task comes first, and what has no effect is in one closed line with its re
   // A family that comes into use takes the focus along, and its idle parameters stay behind.
   await unfold(page, 'Population');
   const population = playground.picker('Population');
-  await population.focus();
   await population.selectOption('spread');
   await playground.settle();
+  await expect(group(page, 'Population')).toContainText('No effect until you set a trait');
+  const trait = group(page, 'Population').getByRole('slider').first();
+  await expect(trait).toHaveAccessibleName('Team reward weight');
+  await trait.press('ArrowRight');
+  await playground.settle();
   await expect(headings(page).nth(2)).toHaveText('Population');
-  await expect(population).toBeFocused();
-  await expect(population).toBeInViewport();
+  await expect(trait).toBeFocused();
+  await expect(trait).toBeInViewport();
   const skill = '[data-path="population.mean"]';
   await expect(group(page, 'Population').locator(skill)).toHaveCount(0);
   await expect(page.locator(skill).getByRole('note')).toContainText('needs tasks that take skill');

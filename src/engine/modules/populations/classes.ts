@@ -12,6 +12,7 @@ const params = {
     min: 0,
     max: 100,
     countsAgents: 'all',
+    needs: 'work',
   }),
   named: text({
     label: 'Specific experts',
@@ -19,6 +20,7 @@ const params = {
     refersToAgents: true,
     default: '',
     maxLength: 200,
+    needs: 'work',
   }),
   expertSkill: number({
     label: 'Expert skill',

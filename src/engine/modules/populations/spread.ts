@@ -40,6 +40,7 @@ const params = {
     min: 0,
     max: 100,
     countsAgents: 'all',
+    needs: 'work',
   }),
   speedSigma: number({
     label: 'Speed spread',
