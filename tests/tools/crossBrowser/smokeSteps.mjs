@@ -89,6 +89,17 @@ const steps = {
     await click('[role=tab]', /^Code$/);
     await find('[aria-label=Log]', /The product is 42/);
   },
+  async 'Design a team draws its team, and answers a choice'() {
+    location.hash = 'playground?example=design-a-team';
+    const headline = '.playground-result[data-stale=false]';
+    await find(headline, /of their time reading reports/);
+    await click('.button-row button', /^Gossip$/);
+    await click('.button-row button', /^Specialists$/);
+    await find('.button-row [aria-pressed=true]', /^Specialists$/);
+    await find(headline, /More agents keep solving more/);
+    const canvas = await find('main canvas');
+    await waitUntil('a picture on the canvas', () => countColours(canvas) > 10);
+  },
   async 'a lesson runs up to the verdict on a prediction'() {
     location.hash = 'lessons/consensus/2';
     await find('.lesson-body canvas');
