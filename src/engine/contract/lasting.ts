@@ -29,3 +29,10 @@ export function locateEnded(open: readonly Command[], closing: Command): number[
   // Two effects that began at one instant still end one by one.
   return closing.since === undefined ? ended : ended.slice(-1);
 }
+
+/** The commands whose effect lasts after one more has been applied. */
+export function listLastingAfter(open: readonly Command[], command: Command): readonly Command[] {
+  if (CLOSED_BY[command.do]) return [...open, command];
+  const ended = new Set(locateEnded(open, command));
+  return open.filter((_, index) => !ended.has(index));
+}

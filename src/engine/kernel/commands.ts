@@ -1,6 +1,6 @@
 /** Carries out the commands with which a user intervenes in a run. */
 import type { Command, LearnerCommand } from '../contract/command.ts';
-import { CLOSED_BY, locateEnded } from '../contract/lasting.ts';
+import { listLastingAfter } from '../contract/lasting.ts';
 import { dropMessage, resendMessage } from './transport/inFlight.ts';
 import { applyAction } from './actions.ts';
 import type { WorldContext } from './worldContext.ts';
@@ -13,7 +13,8 @@ export function applyCommand(world: WorldContext, command: Command): void {
     world.note(command.do, text, subject < 0 ? undefined : subject, 'command');
   const markNoEffect = (state: string): void =>
     world.note('no effect', `Agent ${agent} was ${state}.`, agent);
-  const hasEnded = updateLasting(world, command);
+  const { lasting } = world;
+  world.lasting = listLastingAfter(lasting, command);
   switch (command.do) {
     case 'set':
       world.set(command.path as string, value ?? 0);
@@ -38,7 +39,8 @@ export function applyCommand(world: WorldContext, command: Command): void {
       return mark(disrupt(world, command), from < 0 ? agent : from);
     case 'heal':
       if (command.since === undefined) return mark(heal(world, agent, from, to), agent);
-      if (!hasEnded) return world.note('no effect', 'It had been restored already.', command.agent);
+      if (world.lasting.length === lasting.length)
+        return world.note('no effect', 'It had been restored already.', command.agent);
       return mark(endDisruption(world, command), agent);
     case 'freeze':
     case 'exploit':
@@ -62,15 +64,6 @@ export function applyCommand(world: WorldContext, command: Command): void {
       );
     }
   }
-}
-
-/** Adds a lasting command to those in force, or removes those that a command ends. Returns whether it ended any. */
-function updateLasting(world: WorldContext, command: Command): boolean {
-  const { lasting } = world;
-  if (CLOSED_BY[command.do]) world.lasting = [...lasting, command];
-  const ended = new Set(locateEnded(lasting, command));
-  if (ended.size > 0) world.lasting = lasting.filter((_, index) => !ended.has(index));
-  return ended.size > 0;
 }
 
 /** Cuts, isolates, slows or partitions, and returns the text for the timeline. Doing it twice changes nothing. */

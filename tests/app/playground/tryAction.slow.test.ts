@@ -73,6 +73,19 @@ it.each([
   expect(wordSuggestion(state, suggestion, { set: { agents: 32 } })).toBe(expected);
 });
 
+it('a crash stays applied when a shorter one of the same agent ends', () => {
+  const commands: Command[] = [
+    { time: 1, do: 'crash', agent: 1 },
+    { time: 2, do: 'crash', agent: 1 },
+    { time: 3, do: 'restart', agent: 1, since: 2, ends: 'crash' },
+    { time: 4, do: 'restart', agent: 1, since: 1, ends: 'crash' },
+  ];
+  const document = { ...opened.document, commands };
+  expect(
+    [3, 4].map((appliedCommands) => isApplied({ ...opened, document, appliedCommands }, { crash: [1] })),
+  ).toEqual([true, false]);
+});
+
 it('a crash is applied while all of its agents are down', () => {
   const commands: Command[] = [
     { time: 1, do: 'crash', agent: 1 },
