@@ -21,15 +21,17 @@ export const actionsOf = (document: PlaygroundDocument, run: RunSpec): Command[]
     (one) => one.do !== 'set',
   );
 
-/** The user's latest action in any run, up to the second `until`. It leaves out those that have `failed` to do anything. */
+/** The user's latest action in some `runs`, up to the second `until`. It leaves out those that have `failed` to do anything. */
 export const findAction = (
   document: PlaygroundDocument,
   until = Infinity,
   failed: readonly Command[] = [],
+  runs: readonly RunSpec[] = runsOf(document),
 ): Command | undefined =>
-  runsOf(document)
+  runs
     .flatMap((run) => actionsOf(document, run))
-    .filter(({ time }) => time <= until)
+    // A scheduled end is part of the action that it ends.
+    .filter(({ time, since }) => time <= until && since === undefined)
     .filter((action) => !failed.some((one) => one.time === action.time && one.do === action.do))
     .sort((a, b) => a.time - b.time)
     .at(-1);

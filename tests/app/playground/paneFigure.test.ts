@@ -41,6 +41,24 @@ it.each([
   expect(read(document, [series])).toBe(expected);
 });
 
+it('the value before a scheduled crash is not read at its end, during the outage', () => {
+  const end = { time: 3, do: 'restart', agent: 0, since: 2, ends: 'crash' } as const;
+  expect(read({ ...crashed, commands: [...crashed.commands, end] }, [share])).toContain(
+    '(0% before the crash)',
+  );
+});
+
+it.each([0, 1])('only run %i, which has the crash, speaks of it, and both give a recent value', (acted) => {
+  const [current, kept] = acted === 0 ? [crashed, card] : [card, crashed];
+  const document = { ...current, pinned: [{ scenario: kept.scenario, commands: kept.commands }] };
+  const seeds = [{ metrics: [metric], series: share, seconds: 4, finished: false }];
+  const snapshot = takeSnapshot({ document, runs: [{ seeds }, { seeds }], time: 4, horizon: 20 });
+  expect([acted, 1 - acted].map((run) => describePaneFigure(snapshot, run, metric))).toMatchObject([
+    { value: '60%', measure: 'requests missed now (0% before the crash)' },
+    { value: '60%', measure: 'requests missed in the last 2\u00a0s' },
+  ]);
+});
+
 it('a mean since the start is also read since a crash, which a trailing window shows by itself', () => {
   const seeds = [{ metrics: [metric], series: share, seconds: 4, finished: false }];
   const readSince = (document: PlaygroundDocument) =>

@@ -53,7 +53,9 @@ export function Tally(): ReactNode {
     : `${describe(tally.count)?.label}: ${isBehind ? '–' : figure}`;
   const failed = failureOf && applied.filter(failureOf);
   const action =
-    applied.length > 0 ? findAction(document, applied[applied.length - 1].time, failed) : undefined;
+    applied.length > 0
+      ? findAction(document, applied[applied.length - 1].time, failed, [document])
+      : undefined;
   const scoreAt = (time: number): number => session?.data.metricAt(tally.score ?? '', time) ?? NaN;
   const before = action && describeBefore(action, scoreAt, '%');
   return (

@@ -97,7 +97,7 @@ export function describeBefore(
 
 /** The user's latest action that did something in a run. */
 const findActionIn = ({ document, time, runs }: Snapshot, run: number): Command | undefined =>
-  findAction(document, time, runs.at(run)?.failed);
+  findAction(document, time, runs.at(run)?.failed, [document.pinned[run - 1] ?? document]);
 
 /** "41% since the crash", if the figure is a mean since the start, which hardly shows what an action did. */
 export function describeSinceAction(
@@ -119,7 +119,9 @@ function readFigure(snapshot: Snapshot, run: number, { id }: MetricInfo): Figure
   const { document } = snapshot;
   const recent = snapshot.read(run, id);
   const isOnCurve = document.display?.sliderStops && document.view.scaling?.measure === id;
-  const coversRun = isOnCurve && recent.span?.seconds && !recent.isStale && !findActionIn(snapshot, run);
+  // An action in one run counts for all, so that their figures can still be compared.
+  const hasActed = snapshot.runs.some((_, other) => findActionIn(snapshot, other));
+  const coversRun = isOnCurve && recent.span?.seconds && !recent.isStale && !hasActed;
   return coversRun ? snapshot.readSoFar(run, id) : recent;
 }
 
