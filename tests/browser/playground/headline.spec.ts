@@ -35,7 +35,7 @@ test('after a crash the headline stays, and a lone run gives its figure before a
   const shipped = await headline.innerText();
   await page.getByRole('button', { name: /crash the leader/i }).click();
   await expect(page.getByText(/ now \(.+ before the crash\)/)).toBeVisible();
-  await expect(headline).toHaveText(shipped);
+  await expect(headline).toHaveText(`${shipped} (had you not acted)`);
   await playground.click('Why?');
   await expect(page.getByRole('group', { name: 'Why?' })).toContainText('measured without your actions');
 });
