@@ -169,7 +169,6 @@ export const failureExamples: Example[] = defineExamples([
       pace: 6,
       duration: 180,
       window: 15,
-      seeds: 6,
     },
   },
   {
