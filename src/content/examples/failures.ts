@@ -169,6 +169,7 @@ export const failureExamples: Example[] = defineExamples([
       pace: 6,
       duration: 180,
       window: 15,
+      seeds: 6,
     },
   },
   {

@@ -81,8 +81,8 @@ it('a mean over seeds says so, since the picture has only one of them', () => {
   expect(read(card, [share, share, share])).toBe('30% requests missed so far over 3\u00a0runs');
 });
 
-it.each(['storm', 'turned'])('the live figures and the time chart of %s follow the run on screen', (name) => {
-  const { document } = examples.find(({ id }) => id === name) ?? expect.unreachable();
+it('the live figures and the time chart of storm follow the run on screen', () => {
+  const { document } = examples.find(({ id }) => id === 'storm') ?? expect.unreachable();
   expect(document.view.seeds ?? 1).toBe(1);
 });
 

@@ -221,8 +221,7 @@ test('a mark breaks no word of a name in a phone’s three columns', async ({ pl
 });
 
 test('a time chart without a band says that its lines are means', async ({ playground, page }) => {
-  const { view, ...runs } = findShipped('playground?example=turned')!;
-  await playground.open(encodeLink({ ...runs, view: { ...view, seeds: 6 } }));
+  await playground.open('playground?example=turned');
   await expect(page.locator('.viz-heading', { hasText: 'Over time' })).toContainText('mean of 6 runs');
 });
 
