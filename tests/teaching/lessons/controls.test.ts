@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { findAdjustments } from '../../../src/app/lessons/store/adjustments.ts';
+import { type ChoiceRule, findAdjustments } from '../../../src/app/lessons/store/adjustments.ts';
 import { verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
 import { type Attempt, attemptOf } from '../../../src/app/lessons/store/challenge.ts';
 import {
@@ -25,6 +25,7 @@ import {
   withValue,
 } from '../../../src/document/parameters.ts';
 import { chooseModule } from '../../../src/worker/playground/chooseModule.ts';
+import { chooseAsFormerly } from '../../../src/worker/playground/formerChoice.ts';
 import { catalog } from '../../helpers/demos.ts';
 import { challengeOf } from './helpers.ts';
 
@@ -36,14 +37,16 @@ const teams = loadLink('team-designs').document;
 const hidden = defaultExample.document;
 const gossip = challengeOf('gossip').playground!;
 
-const adjust = ({ scenario }: RunSpec, set: Changes['set']) =>
-  findAdjustments(catalog, scenario, set, (...choice) => chooseModule(...choice, challenge.seconds));
+const rules = { chooseModule, chooseAsFormerly };
+const adjust = ({ scenario }: RunSpec, set: Changes['set'], rule: ChoiceRule = 'chooseModule') =>
+  findAdjustments(catalog, scenario, set, (...choice) => rules[rule](...choice, challenge.seconds));
 
 /** The run that the teacher's page simulates for a handed-in solution. */
 async function regrade(controls: string[] | undefined, playground: PlaygroundDocument, solution: Changes) {
   let graded: Attempt | undefined;
   const runners = {
-    findAdjustments: (_: unknown, start: RunSpec, set: Changes['set']) => adjust(start, set),
+    findAdjustments: (_: unknown, start: RunSpec, set: Changes['set'], rule: ChoiceRule) =>
+      adjust(start, set, rule),
     meetsGoals: async (_: unknown, attempt: Attempt) => Boolean((graded = attempt)),
     passesCheck: async () => false,
   };
@@ -134,6 +137,37 @@ describe('Check grades what a control has set', () => {
     expect(scenario).toEqual(chosen);
     expect(Object.keys(changes.set)).toEqual(expect.arrayContaining([...changed]));
   });
+});
+
+it.each([
+  ['topology', 'raft', { topology: { id: 'stochastic-block' }, agents: 24 }],
+  [
+    'architecture',
+    'gossip',
+    {
+      architecture: { id: 'centralized' },
+      agents: 6,
+      network: { id: 'constant', meanSeconds: 0.01, loss: 0 },
+      environment: { id: 'tasks', arrivals: 'one', steps: 6, parallelShare: 0.6 },
+    },
+  ],
+  [
+    'protocol',
+    'gossip',
+    {
+      protocol: { id: 'raft' },
+      agents: 5,
+      network: { id: 'constant', meanSeconds: 0.015, loss: 0 },
+      environment: { id: 'records', rate: 10, keys: 3, writeShare: 0.7 },
+    },
+  ],
+])('a solution from 0.16 is graded with what its menu of %s fitted to it', async (family, example, set) => {
+  const start = loadLink(example).document;
+  const graded = await regrade([family], start, { set, actions: [] });
+  expect(graded?.scenario).toEqual(withSettings(start.scenario, set));
+  expect(
+    (await regrade([family], start, { set: { ...set, agents: 2 }, actions: [] }))?.scenario.agents,
+  ).not.toBe(2);
 });
 
 it('a handed-in file gets no value that the menu or the chosen module would not give', async () => {

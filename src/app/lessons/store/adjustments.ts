@@ -6,6 +6,8 @@ import { ALL_CONTROLS, type Changes, readPath, withSettings } from './changes.ts
 
 type Settings = Changes['set'];
 export type ChooseModule = (scenario: Scenario, family: Family, id: string) => Promise<Scenario> | Scenario;
+/** A stored solution may have been fitted to its modules by the former rule. */
+export type ChoiceRule = 'chooseModule' | 'chooseAsFormerly';
 
 const listIds = (modules: unknown): string[] =>
   [modules].flat().flatMap((module) => (isObject(module) ? String(module.id) : []));

@@ -2,7 +2,7 @@ import type { Challenge } from '../../../teaching/lessons/lesson.ts';
 import type { Catalog } from '../../../document/parameters.ts';
 import { openSeries } from '../../session/client.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
-import { findAdjustments } from './adjustments.ts';
+import { type ChoiceRule, findAdjustments } from './adjustments.ts';
 import { applyChanges, type Changes, changesOf, type Permissions } from './changes.ts';
 import { type Attempt, type ChallengeResult, checkChallenge, type Start } from './challenge.ts';
 
@@ -31,9 +31,10 @@ export const runAdjustments = (
   { scenario }: Start,
   set: Changes['set'],
   catalog: Catalog,
+  rule: ChoiceRule = 'chooseModule',
 ): Promise<Changes['set']> =>
   findAdjustments(catalog, scenario, set, (...choice) =>
-    callEditor((editor) => editor.chooseModule(...choice, seconds)),
+    callEditor((editor) => editor[rule](...choice, seconds)),
   );
 
 /** The attempt without whatever was changed by other routes than the step's controls, and the changes that remain. */

@@ -60,8 +60,8 @@ async function passesCheck(
 
 /** Runs solutions in the page's workers. */
 const pageRunners: Runners = {
-  findAdjustments: async (challenge, start, set) =>
-    runAdjustments(challenge, start, set, await completeCatalog([], [start])),
+  findAdjustments: async (challenge, start, set, rule) =>
+    runAdjustments(challenge, start, set, await completeCatalog([], [start]), rule),
   meetsGoals,
   passesCheck,
 };

@@ -1,10 +1,12 @@
 /** Runs a student's solution again, on the lecturer's own lesson. */
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import { MODEL_REVISION } from '../../../../document/links/savedFile.ts';
+import { isSameValue } from '../../../../document/parameters.ts';
 import type { Challenge, Step } from '../../../../teaching/lessons/lesson.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { formatQuantity } from '../../../common/format.ts';
+import type { ChoiceRule } from '../../store/adjustments.ts';
 import type { Attempt, Start } from '../../store/challenge.ts';
 import { allowedSettings, applyChanges, type Changes } from '../../store/changes.ts';
 import type { StepWork } from '../../store/progress.ts';
@@ -13,12 +15,29 @@ import type { Verification } from './grades.ts';
 const TIME_LIMIT_SECONDS = 60;
 
 export interface Runners {
-  findAdjustments(challenge: Challenge, start: Start, set: Changes['set']): Promise<Changes['set']>;
+  findAdjustments(
+    challenge: Challenge,
+    start: Start,
+    set: Changes['set'],
+    rule: ChoiceRule,
+  ): Promise<Changes['set']>;
   meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean>;
   passesCheck(start: PlaygroundDocument, program: Choice, signal: AbortSignal): Promise<boolean>;
 }
 
 const notVerified = (reason: string): Verification => ({ outcome: 'not verified', reason });
+
+/** The adjustments that may account for settings which the step has no control for. Two rules are never mixed. */
+async function explainSettings(
+  settings: readonly [path: string, value: unknown][],
+  adjust: (rule: ChoiceRule) => Promise<Changes['set']>,
+): Promise<Changes['set']> {
+  if (settings.length === 0) return {};
+  const former = await adjust('chooseAsFormerly').catch((): Changes['set'] => ({}));
+  return settings.every(([path, value]) => isSameValue(former[path], value))
+    ? former
+    : adjust('chooseModule');
+}
 
 /**
  * Only a run that ends and misses the goals, on the models that the student had, counts against the student.
@@ -37,8 +56,10 @@ export async function verifySolution(
     let isSolved: boolean;
     if (playground && challenge && solution) {
       const allowed = allowedSettings(step, playground, solution);
-      const hasOthers = Object.keys(allowed).length < Object.keys(solution.set).length;
-      const adjustments = hasOthers ? await findAdjustments(challenge, playground, allowed) : {};
+      const others = Object.entries(solution.set).filter(([path]) => !Object.hasOwn(allowed, path));
+      const adjustments = await explainSettings(others, (rule) =>
+        findAdjustments(challenge, playground, allowed, rule),
+      );
       isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution, adjustments), signal);
     } else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
     else return notVerified('The file does not hold the solution.');
