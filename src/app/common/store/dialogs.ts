@@ -18,7 +18,8 @@ export interface AttemptsRequest {
 
 /** The dialog that is open over every section. */
 export type ShellDialog =
-  | { name: 'search'; query?: string }
+  /** Until something is typed, Search lists the demos of the family `demosOf`. */
+  | { name: 'search'; demosOf?: string }
   | { name: 'work' }
   | { name: 'help'; location: HelpLocation }
   /** `opening` counts the requests, so that a file that is dropped on the open dialog starts it afresh. */
@@ -29,7 +30,8 @@ export const dialogStore = createStore<{ dialog: ShellDialog }>(() => ({ dialog:
 
 export const openSearch = (): void => dialogStore.setState({ dialog: { name: 'search' } });
 
-export const searchFor = (query: string): void => dialogStore.setState({ dialog: { name: 'search', query } });
+export const searchDemos = (demosOf: string): void =>
+  dialogStore.setState({ dialog: { name: 'search', demosOf } });
 
 export const openYourWork = (): void => dialogStore.setState({ dialog: { name: 'work' } });
 

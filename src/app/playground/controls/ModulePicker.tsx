@@ -4,7 +4,7 @@ import { type FamilyDescription, findDescription, finderOf } from '../../../engi
 import { PROGRAM_ID } from '../../../engine/contract/program.ts';
 import type { Scenario } from '../../../engine/contract/scenario.ts';
 import { chooseModule } from './store/choosing.ts';
-import { searchFor } from '../../common/store/dialogs.ts';
+import { searchDemos } from '../../common/store/dialogs.ts';
 import { showError } from '../../common/store/errors.ts';
 import { menuOf, taglineOf } from './store/moduleMenu.ts';
 import { unavailableReason } from '../../../document/availability.ts';
@@ -46,7 +46,7 @@ export function ModulePicker({ section, scenario, run = 0 }: PickerProps): React
     optionalFamilies.has(family) &&
     (!choice || unavailableReason(finderOf(catalog), scenario, family, '') === null);
   async function choose(id: string): Promise<void> {
-    if (id === OTHER_SYSTEMS) return searchFor(label);
+    if (id === OTHER_SYSTEMS) return searchDemos(family);
     setPending(id);
     await chooseModule(controller, family, id, run).catch(showError);
     setPending((latest) => (latest === id ? null : latest));

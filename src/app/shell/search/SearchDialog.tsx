@@ -19,18 +19,18 @@ function openItem({ target }: SearchItem): void {
 function statusText(index: LoadedSearch | null, query: string, count: number): string {
   if (!index) return 'Loading…';
   if (!index.isComplete) return 'Some content could not be loaded, so results may be missing.';
+  if (count > 0) return '↑ ↓ to choose, Enter to open';
   if (query.trim() === '') return 'Try “Raft”, “learning rate” or “my database stops scaling”.';
-  if (count === 0) return `No results for “${query}”.`;
-  return '↑ ↓ to choose, Enter to open';
+  return `No results for “${query}”.`;
 }
 
 /** The field appears at once, so that no keystroke is lost while the index loads. */
-export function SearchDialog({ initialQuery = '' }: { initialQuery?: string }): ReactNode {
+export function SearchDialog({ demosOf }: { demosOf?: string }): ReactNode {
   const listId = useId();
   const [index, setIndex] = useState<LoadedSearch | null>(null);
-  const [query, setQuery] = useState(initialQuery);
+  const [query, setQuery] = useState('');
   const [active, setActive] = useState(0);
-  const results = useMemo(() => index?.search(query) ?? [], [index, query]);
+  const results = useMemo(() => index?.search(query, demosOf) ?? [], [index, query, demosOf]);
 
   // A screen reader reads the active option only when it is another element, so each result needs its own.
   const idOf = (position: number): string =>
@@ -55,7 +55,6 @@ export function SearchDialog({ initialQuery = '' }: { initialQuery?: string }): 
     <Dialog title="Search" className="site-search" onClose={closeDialog}>
       <input
         data-autofocus
-        onFocus={({ target }) => query === initialQuery && target.select()}
         className="input"
         role="combobox"
         aria-label="Search"

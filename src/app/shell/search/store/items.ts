@@ -15,6 +15,8 @@ import { askForEvaluation, type HelpLocation } from '../../../common/store/dialo
 export interface SearchItem extends Searchable {
   /** A URL fragment, a place in Help, or something to do in the page. */
   target: string | HelpLocation | (() => void);
+  /** The family of the module whose demo it opens. */
+  demoOf?: string;
 }
 
 /** The lists that people look for from any page. Those of the page on screen are among its commands. */
@@ -195,6 +197,7 @@ export function catalogItems(catalog: readonly FamilyDescription[]): SearchItem[
         keywords: `${module.words}, ${module.id}, ${family}, ${familyLabel}`,
         text: [...module.metrics.map(({ label }) => label), ...(module.messages ?? [])].join(),
         target,
+        demoOf: module.demo && family,
       });
       for (const [key, param] of Object.entries(module.params)) {
         // The first item of a list, such as the first step, stands for the others.

@@ -13,7 +13,8 @@ import { formatCount } from '../../../common/format.ts';
 import { builtInItems, catalogItems, manualItems, type SearchItem } from './items.ts';
 
 export interface LoadedSearch {
-  search(query: string): SearchItem[];
+  /** An empty query finds the demos of the family `demosOf`. */
+  search(query: string, demosOf?: string): SearchItem[];
   /** False if the catalog or a manual page could not be loaded. */
   isComplete: boolean;
 }
@@ -89,7 +90,10 @@ export async function loadSearch(): Promise<LoadedSearch> {
   const loaded = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const searchIndex = createSearch([...builtInItems(await catalog.catch(() => [])), ...loaded]);
   cached = {
-    search: (query) => withCommands(query, [...agentItems(query), ...searchIndex(query)]),
+    search: (query, demosOf) =>
+      demosOf && query.trim() === ''
+        ? loaded.filter(({ demoOf }) => demoOf === demosOf)
+        : withCommands(query, [...agentItems(query), ...searchIndex(query)]),
     isComplete: results.every(({ status }) => status === 'fulfilled'),
   };
   return cached;
