@@ -5,6 +5,7 @@ import { describeAdjustments } from '../../../../document/adjustments.ts';
 import { viewSideBySide } from '../../../../document/comparison.ts';
 import { runsOf } from '../../../../document/designs.ts';
 import { withoutIdleDesigns } from '../../../../document/idleDesigns.ts';
+import { losesContent } from '../../../../document/ownContent.ts';
 import { type Family, isListFamily, isSameValue, modulesOf } from '../../../../document/parameters.ts';
 import { keepPage } from '../../../../document/samePage.ts';
 import { formatQuantity } from '../../../../engine/contract/format.ts';
@@ -39,6 +40,12 @@ export function restartOnPage({ catalog, opened, document }: PlaygroundState, sc
   }
   return { scenario, view: viewForNewWork(catalog, document, scenario), adapt };
 }
+
+/** Whether the choice would overwrite the saved copy of something that the user has written, drawn or imported. */
+export const overwritesWork = (
+  { catalog, document, work }: PlaygroundState,
+  revised: PlaygroundDocument,
+): boolean => work.itemId !== undefined && losesContent(catalog, document, revised);
 
 /** The designs that the choice reaches, each before and after it. */
 function listChanges(before: PlaygroundDocument, after: PlaygroundDocument): RunChange[] {
@@ -92,9 +99,12 @@ export async function planChoice(
     keepAxis(service, catalog, document, revised),
     explainNoEffect(state, revised, family, service),
   ]);
+  const startsItem = overwritesWork(state, revised);
   const lines = describeAdjustments(catalog, before, restart.scenario, family).concat(
     noEffect ?? [],
     notice ?? [],
+    startsItem ? 'Your work keeps the former scenario, with what you wrote, drew or imported for it.' : [],
   );
-  return { ...restart, view: { ...restart.view, ...(scaling && { scaling }) }, report: { lines } };
+  const view = { ...restart.view, ...(scaling && { scaling }) };
+  return { ...restart, view, report: { lines }, ...(startsItem && { origin: { work: {} } }) };
 }

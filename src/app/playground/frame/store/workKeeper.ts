@@ -3,13 +3,8 @@ import { starts, toEnvironment } from '../../../../content/yourSystem/starts.ts'
 import { scenarioDifferences } from '../../../../document/differences.ts';
 import { hasOwnDesigns } from '../../../../document/identity.ts';
 import { originalOf } from '../../../../document/links/exampleLink.ts';
-import {
-  type Catalog,
-  isSameValue,
-  modulesOf,
-  parametersOf,
-  withLiveValues,
-} from '../../../../document/parameters.ts';
+import { addsContent } from '../../../../document/ownContent.ts';
+import { isSameValue } from '../../../../document/parameters.ts';
 import { hasSteps, headingOf } from '../../../../document/presentation.ts';
 import { type Process, readProcess } from '../../../../engine/contract/processSteps.ts';
 import { showNotice } from '../../../common/store/notices.ts';
@@ -28,22 +23,6 @@ import type { PlaygroundState, Work } from '../../store/state.ts';
 import { listModifications } from './restore.ts';
 
 const MAX_DETAIL_LENGTH = 120;
-
-/** What was typed, drawn or imported, as opposed to set with a slider, a menu or a switch. */
-function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown[] {
-  const { scenario, commands, pinned, view } = document;
-  const values = modulesOf(catalog, withLiveValues(scenario, commands))
-    .flatMap(parametersOf)
-    .filter(
-      ({ param, value }) => ['text', 'table'].includes(param.kind) && !isSameValue(value, param.default),
-    )
-    .map(({ value }) => value);
-  const drawing = commands.filter((command) => command.do === 'place');
-  const names = [document, ...pinned].map(({ name }) => name);
-  return [...values, ...drawing, ...names, view.title, view.about, view.headline, view.measured].filter(
-    (one) => one !== undefined,
-  );
-}
 
 const shorten = (parts: readonly string[], separator: string): string | undefined =>
   parts.join(separator).slice(0, MAX_DETAIL_LENGTH) || undefined;
@@ -74,11 +53,7 @@ function summarize(state: PlaygroundState, { opened, isDemo, work }: Strand, sto
     return { title, ...summarizeSystem(state, mayBeMinor) };
   const original = originalOf(document) ?? originalOf(opened);
   const isShipped = original !== undefined || hasOwnDesigns(document) || isDemo;
-  const shippedContent = isShipped ? listOwnContent(catalog, original ?? opened) : [];
-  const isMinor =
-    mayBeMinor &&
-    isShipped &&
-    listOwnContent(catalog, document).every((one) => shippedContent.some((other) => isSameValue(one, other)));
+  const isMinor = mayBeMinor && isShipped && !addsContent(catalog, document, original ?? opened);
   if (isMinor) return { title, tag: 'minor', detail: shorten(listModifications(catalog, document), '; ') };
   // The name of an imported file is known only until a reload.
   return { title, detail: work.file ?? document.view.measured?.name ?? (isOwn ? stored.detail : undefined) };
