@@ -12,7 +12,7 @@ import type { Scenario, SingleFamily } from '../engine/contract/scenario.ts';
 import { checkValue } from '../engine/contract/values.ts';
 import { runsOf } from './designs.ts';
 import { counterpart } from './differences.ts';
-import { exampleOf } from './links/exampleLink.ts';
+import { exampleOf, originalOf } from './links/exampleLink.ts';
 import {
   agentLimit,
   type Catalog,
@@ -142,9 +142,21 @@ const withoutEmpty = (display: DisplaySettings): DisplaySettings | undefined => 
 };
 
 /**
- * Gives `revised`, which is `document` with another module, as much of its page as still applies. That is taken from
- * the document that was `opened`, if it is still the same page, so that a switch returns with its module.
+ * The page from which to take what applies. It is the one that was `opened`, so that a switch returns with its module.
+ * If a link or a reload opened it with other modules, the example's own bring back the example.
  */
+function findPage(
+  opened: PlaygroundDocument,
+  document: PlaygroundDocument,
+  after: Scenario,
+): PlaygroundDocument {
+  if (document.example === undefined || document.example !== opened.example) return document;
+  const shipped = originalOf({ ...opened, display: undefined });
+  const returns = shipped && !keepsModules(shipped, opened.scenario) && keepsModules(shipped, after);
+  return returns && !exampleOf(opened) ? shipped : opened;
+}
+
+/** Gives `revised`, which is `document` with another module, as much of its page as still applies. */
 export function keepPage(
   catalog: Catalog,
   opened: PlaygroundDocument,
@@ -152,8 +164,7 @@ export function keepPage(
   revised: PlaygroundDocument,
 ): PlaygroundDocument {
   const after = revised.scenario;
-  const isFromOpened = document.example !== undefined && document.example === opened.example;
-  const page = isFromOpened ? opened : document;
+  const page = findPage(opened, document, after);
   if (keepsModules(document, after) && (exampleOf(document) || !keepsModules(page, after))) return revised;
   if (keepsModules(page, after)) {
     const controls = [...new Set([...reviseControls(catalog, page, after)])];

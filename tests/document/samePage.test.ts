@@ -6,7 +6,8 @@ import type { PlaygroundState } from '../../src/app/playground/store/state.ts';
 import { runsOf } from '../../src/document/designs.ts';
 import { runLabels } from '../../src/document/lineup.ts';
 import { exampleOf } from '../../src/document/links/exampleLink.ts';
-import { loadLink } from '../../src/document/links/load.ts';
+import { loadLink, loadText } from '../../src/document/links/load.ts';
+import { encodeFile } from '../../src/document/links/savedFile.ts';
 import { headingOf } from '../../src/document/presentation.ts';
 import { switchesOf } from '../../src/document/switches.ts';
 import type { Scenario, SingleFamily } from '../../src/engine/contract/scenario.ts';
@@ -39,6 +40,16 @@ it('another learner keeps the heading, stops, row and the switches that it has, 
   expect(findRestored(state)?.example).toBe('hidden-picture');
 
   const back = choose(choose(state, 'topology', 'ring'), 'learner', 'decentralized-sgd');
+  expect(exampleOf(back.document)?.id).toBe('hidden-picture');
+  expect(switches(back)).toEqual(switches(start));
+});
+
+it('the example returns with its learner after a reload too', () => {
+  const start = open('hidden-picture');
+  const saved = encodeFile(choose(start, 'learner', 'gossip-learning').document);
+  const reloaded = stateOf(loadText(saved, 'saved.json').document);
+  expect(exampleOf(choose(reloaded, 'topology', 'ring').document)).toBeUndefined();
+  const back = choose(reloaded, 'learner', 'decentralized-sgd');
   expect(exampleOf(back.document)?.id).toBe('hidden-picture');
   expect(switches(back)).toEqual(switches(start));
 });
