@@ -49,13 +49,11 @@ function describeIdleProtocol(find: FindModule, scenario: Scenario): string | nu
 }
 
 /** A sentence on why the network carries no messages. */
-function describeIdleNetwork(find: FindModule, scenario: Scenario): string | null {
+function describeIdleNetwork(find: FindModule, scenario: Scenario, verdict = 'No effect'): string | null {
   const sendsMessages = unmetNeed(find, scenario, 'messages') === null;
   if (sendsMessages) return null;
   const isTeam = unmetNeed(find, scenario, 'team') === null;
-  return isTeam
-    ? 'No effect: a team’s messages do not cross the network.'
-    : 'No effect: these agents send no messages.';
+  return `${verdict}: ${isTeam ? 'a team’s messages do not cross the network' : 'these agents send no messages'}.`;
 }
 
 function describeIdlePopulation(find: FindModule, scenario: Scenario): string | null {
@@ -78,7 +76,9 @@ export function describeIdleModule(find: FindModule, scenario: Scenario, family:
   if ((family === 'network' || family === 'topology') && scenario.learner && scenario.agents === 1)
     return 'No effect until you add a second agent.';
   if (family === 'network') return describeIdleNetwork(find, scenario);
-  return family === 'topology' && !readsLinks(find, scenario) ? describeIdleNetwork(find, scenario) : null;
+  if (family !== 'topology' || readsLinks(find, scenario)) return null;
+  const fixesSize = scenario.topology.id === 'given';
+  return describeIdleNetwork(find, scenario, fixesSize ? 'It only fixes the number of agents' : undefined);
 }
 
 /** A sentence on why a scenario does without a family. */

@@ -129,6 +129,12 @@ describe('without messages, the topology', () => {
     expect(ring !== star).toBe(matters);
     expect(describeIdleModule(find, scenario, 'topology') === null).toBe(matters);
   });
+
+  it('still fixes a team’s size if it is a custom graph', () => {
+    const scenario = { ...pool([]), topology: { id: 'given', graph: 'a b' } };
+    expect(openWorld(scenario).n).toBe(2);
+    expect(describeIdleModule(find, scenario, 'topology')).toMatch(/^It only fixes the number of agents/);
+  });
 });
 
 it.each(['trimmed-mean', 'multi-krum'])('%s says so while it discards nothing', (merging) => {
