@@ -16,7 +16,7 @@ import type { Editor } from '../../../../worker/playground/editor.ts';
 import type { RunChange } from '../../../../worker/playground/sameResults.ts';
 import { describeIdleModule } from '../../../../worker/playground/noEffect.ts';
 import type { RestartOptions } from '../../store/edit.ts';
-import { reviseForRestart } from '../../store/revision.ts';
+import { reviseForRestart, reviseRuns } from '../../store/revision.ts';
 import { acceptedSettings, type PlaygroundState } from '../../store/state.ts';
 import { viewForNewWork } from './demos.ts';
 
@@ -42,10 +42,12 @@ export function restartOnPage({ catalog, opened, document }: PlaygroundState, sc
 }
 
 /** Whether the choice would overwrite the saved copy of something that the user has written, drawn or imported. */
-export const overwritesWork = (
-  { catalog, document, work }: PlaygroundState,
-  revised: PlaygroundDocument,
-): boolean => work.itemId !== undefined && losesContent(catalog, document, revised);
+export function overwritesWork(state: PlaygroundState, revised: PlaygroundDocument): boolean {
+  if (state.work.itemId === undefined) return false;
+  // Any restart turns drawn cells into the map, which loses nothing.
+  const restarted = reviseRuns(state, acceptedSettings(state)).document;
+  return losesContent(state.catalog, restarted, revised);
+}
 
 /** The designs that the choice reaches, each before and after it. */
 function listChanges(before: PlaygroundDocument, after: PlaygroundDocument): RunChange[] {
