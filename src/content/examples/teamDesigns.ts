@@ -78,7 +78,7 @@ export const teamDesignExamples = defineExamples([
       why: explainTeam,
       metrics: [TOKENS, OVERLOOKED, STATE_LOST, WRONG],
     },
-    suggestion: 'set Work to Planning.',
+    suggestion: 'set Task to Planning.',
     action: { set: planningTask.set },
     labels: { [OVERLOOK]: 'Parts overlooked' },
     figures: ['environment.tokens'],
@@ -89,7 +89,7 @@ export const teamDesignExamples = defineExamples([
       'architecture.decentralized': 'peers debate, and may copy errors',
       'architecture.hybrid': 'two checks, by peers and the orchestrator',
     },
-    presets: { label: 'Work', options: teamTasks.map(({ label, set }) => ({ label, set })) },
+    presets: { label: 'Task', options: teamTasks.map(({ label, set }) => ({ label, set })) },
     measuredTeams: true,
     menu: 'architecture',
     // With the single agent, these are the five designs of the paper that the model is fitted to.

@@ -201,9 +201,9 @@ test('a challenge is checked with the chosen preset and the chosen module', asyn
     .first()
     .setInputFiles({ name: 'menus.lesson.json', mimeType: 'application/json', buffer });
   await app.check('Not solved yet.');
-  await app.picker('Work').selectOption({ label: 'Planning' });
+  await app.picker('Task').selectOption({ label: 'Planning' });
   await app.check('Solved.');
-  await expect(app.picker('Work').locator('option:checked')).toHaveText('Planning');
+  await expect(app.picker('Task').locator('option:checked')).toHaveText('Planning');
 
   await app.button('Next').click();
   await expect(app.picker('Protocol').getByRole('option', { name: /Other systems|Gossip/ })).toHaveCount(0);

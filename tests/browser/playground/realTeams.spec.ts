@@ -1,7 +1,7 @@
 import { findings } from '../axe.ts';
 import { expect, keysOf, test } from './fixture.ts';
 
-test('the Work menu chooses what was measured and what is simulated', async ({ playground, page }) => {
+test('the Task menu chooses what was measured and what is simulated', async ({ playground, page }) => {
   await playground.open('playground?example=sequential-task');
   await page.getByRole('link', { name: 'What real teams did' }).click();
   await expect(page).toHaveURL(/example=team-designs&view=studies$/);
@@ -24,8 +24,8 @@ test('the Work menu chooses what was measured and what is simulated', async ({ p
   await expect(page.getByRole('dialog').getByText(/^Source: /)).toHaveCount(28);
   await page.keyboard.press('Escape');
 
-  const menu = playground.picker('Work');
-  await page.getByRole('button', { name: /^Try: set Work/ }).click();
+  const menu = playground.picker('Task');
+  await page.getByRole('button', { name: /^Try: set Task/ }).click();
   await expect(rows.nth(3)).toContainText('Planning: team 28%, one agent 57%');
   await expect(main).toContainText('In 3 studies of taking actions, teams gained with the authors’ own');
   await menu.selectOption('Shell tasks');

@@ -151,7 +151,7 @@ it('suggests a task only to a file that has the menu of tasks', () => {
   const { document } = loadJson(file);
   expect(document.display?.presets).toBeUndefined();
   expect(headingOf(catalog, document)).toMatchObject({ suggestion: undefined, action: undefined });
-  expect(headingOf(catalog, card).suggestion).toBe('set Work to Planning.');
+  expect(headingOf(catalog, card).suggestion).toBe('set Task to Planning.');
 });
 
 it('keeps any document’s presets, and names those that set no parameter of it', () => {
