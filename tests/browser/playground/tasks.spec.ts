@@ -339,7 +339,7 @@ test('13. a scenario is built from blank, and stays in Your work when another sy
 
   await playground.choose('Task', 'other systems');
   const search = page.getByRole('combobox', { name: 'Search' });
-  await expect(search).toHaveValue('Task');
+  await expect(page.getByRole('dialog').getByRole('option').first()).toContainText('Task: ');
   await search.fill('job shop');
   await page
     .getByRole('option', { name: /Task: / })
