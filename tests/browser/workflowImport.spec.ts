@@ -54,7 +54,8 @@ test('LangGraph runs open beside their simulation, and one width gets a question
     plan: { next: [{ to: ['work'] }] },
     work: { copies: 'width' },
   });
-  expect(view.measured?.rows).toHaveLength(10);
+  // A row for each run, and one of percentiles for each width.
+  expect(view.measured?.rows).toHaveLength(10 + 2);
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: 'Show the laws' }).click();
   await expect(page.getByRole('region', { name: 'Learned laws' })).toContainText('width');
