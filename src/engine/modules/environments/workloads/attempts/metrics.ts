@@ -136,7 +136,7 @@ export const metrics: readonly Metric<Totals, Values>[] = [
         served: totals.handedIn,
         failed: totals.answered - totals.handedIn,
         overdue: countOverdue(totals, host, values),
-        unforeseen: Number(totals.arrivedAt < Infinity),
+        unforeseen: Number(totals.arrivedAt < host.now),
       }),
   },
 ];

@@ -155,7 +155,7 @@ export const metrics: readonly Metric<WorkflowState>[] = [
         served: countServed(state),
         failed: state.failed,
         overdue: countOverdue(state, host),
-        unforeseen: Number(state.isRunning),
+        unforeseen: Number(state.isRunning && state.startedAt < host.now),
       }),
   },
   {
