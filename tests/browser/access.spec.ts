@@ -39,12 +39,7 @@ test('the start page’s picture says what it shows, and Liars are answered by a
   );
   await expect(picture).toHaveAccessibleDescription(/^Left and right: agents/);
   await page.getByRole('switch', { name: 'Liars', exact: true }).click();
-  await expect(page.locator('.live-region')).toContainText(
-    /^\d+% match.* It was 91%\..* spreads lies too\./,
-    {
-      timeout: 30_000,
-    },
-  );
+  await expect(page.locator('.live-region')).toContainText(/^\d+% match.* It was 91%\..* spreads lies too\./);
 });
 
 test('a screen reader hears the result after a change, and Ctrl+S saves a typed value', async ({
@@ -58,7 +53,7 @@ test('a screen reader hears the result after a change, and Ctrl+S saves a typed 
   await playground.field('Agents').press('Control+s');
   expect(await readFile(await (await download).path(), 'utf8')).toMatch(/"agents": ?7/);
 
-  await expect(region).toContainText(/\d+ ms .*on average/, { timeout: 30_000 });
+  await expect(region).toContainText(/\d+ ms .*on average/);
 
   await playground.button('Undo').press('Enter');
   await expect(playground.button('Undo')).toBeDisabled();
@@ -110,7 +105,7 @@ test('Ctrl+O opens a file, also from a text field, and unrelated pinned runs go'
   page,
 }) => {
   // Playwright starts to intercept the chooser some time after the first listener is added.
-  const chooser = page.waitForEvent('filechooser', { timeout: 45_000 });
+  const chooser = page.waitForEvent('filechooser');
   await playground.openExample('raft');
   await playground.click('Keep this run');
   await playground.field('Agents').press('Control+o');

@@ -31,7 +31,7 @@ test('a lesson with a stored answer leaves its host the scroll position and the 
   // Browsers may deny storage to a frame of another site, so this host differs only in its port.
   await openHost('lessons/gossip/1', 1100, 'localhost');
   await prediction.getByRole('button').first().click();
-  await expect(verdict).toBeVisible({ timeout: 40_000 });
+  await expect(verdict).toBeVisible();
 
   await page.goto('about:blank');
   await openHost('lessons/gossip/1', 1100, 'localhost');

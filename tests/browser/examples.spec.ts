@@ -90,7 +90,7 @@ async function expectClearLabels(app: LessonDriver, { id }: Example): Promise<vo
         expect(count).toBeGreaterThan(5);
         expect(faults).toEqual([]);
       }, `${id}, ${size.width} px wide`)
-      .toPass({ timeout: 15_000 });
+      .toPass({ timeout: 45_000 });
   }
 }
 

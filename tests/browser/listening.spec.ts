@@ -72,7 +72,7 @@ test('a slide of a playing run is announced as saved, and not as a pause', { tag
   const heard = await listen(page);
   await playground.click('Export');
   await playground.button('Slide').click();
-  await expect.poll(heard, { timeout: 30_000 }).toEqual([expect.stringMatching(/^Saved .* slide\.$/)]);
+  await expect.poll(heard).toEqual([expect.stringMatching(/^Saved .* slide\.$/)]);
   await playground.click('Pause');
   await expect.poll(heard).toContainEqual(expect.stringMatching(/^Paused\./));
 });

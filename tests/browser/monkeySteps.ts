@@ -210,7 +210,7 @@ export async function runSteps(
     const what = await actions[step.do](page, step);
     done.push(`${step.do} ${what}`.trim());
     // The page must stay responsive and show no error boundary.
-    await expect(page.locator('h1').first(), done.join('\n')).toBeVisible({ timeout: 20_000 });
+    await expect(page.locator('h1').first(), done.join('\n')).toBeVisible();
     await expect(page.locator('.shell-error'), done.join('\n')).toHaveCount(0);
     expect(await findStaleTexts(page), done.join('\n')).toEqual([]);
     await expectNoStall(page, done.join('\n'));

@@ -37,7 +37,7 @@ test('the page works offline after the first visit', async ({ lab, page, context
 
 async function expectExampleInNewTab(page: Page, url: string): Promise<void> {
   const tab = await page.context().newPage();
-  await tab.goto(`${url}#playground?example=raft`, { timeout: 15_000 });
+  await tab.goto(`${url}#playground?example=raft`);
   await expect(tab.getByRole('timer')).toBeVisible();
 }
 

@@ -50,9 +50,7 @@ test('the Overview shows what helps, and opens a remedy beside its system', asyn
 
   await page.getByRole('link', { name: 'all need the same resource' }).press('Enter');
   await expect(page.getByRole('slider', { name: 'Popular item’s share' })).toBeVisible();
-  await expect(page.locator('.playground-result')).toContainText('Split lock beats One lock', {
-    timeout: 40_000,
-  });
+  await expect(page.locator('.playground-result')).toContainText('Split lock beats One lock');
   await expect(page.getByRole('img', { name: /against Servers.*One lock is .+ at 48/ })).toBeVisible();
   await page.goBack();
   await expect(helps).toBeChecked();

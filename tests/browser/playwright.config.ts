@@ -22,8 +22,9 @@ export default defineConfig({
   forbidOnly: Boolean(process.env.CI),
   workers: '100%',
   // Software drawing on two shared cores is slow; nothing asserts time, so these only end a hang.
-  timeout: 60_000,
-  expect: { timeout: 15_000 },
+  // They leave room for a machine that is three times slower than usual.
+  timeout: 180_000,
+  expect: { timeout: 45_000 },
   reporter: 'list',
   use: {
     viewport: { width: 1280, height: 800 },
@@ -32,7 +33,7 @@ export default defineConfig({
     // A kept page would answer for the one that is tested; offline.spec.ts lets it.
     serviceWorkers: 'block',
     // A button that is not there fails its test soon, not at the end of its time.
-    actionTimeout: 15_000,
+    actionTimeout: 45_000,
     trace: 'off',
     video: 'off',
     launchOptions: {

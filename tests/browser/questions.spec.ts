@@ -10,8 +10,6 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 const slider = (page: Page, name: string) => page.getByRole('slider', { name, exact: true });
 
-const PATIENCE = { timeout: 45_000 };
-
 test('a bare question opens with its runs, shows its answer on request, and keeps both in a link @quick', async ({
   lab,
   page,
@@ -23,14 +21,14 @@ test('a bare question opens with its runs, shows its answer on request, and keep
   await expect(lab.button('Show the answer')).toBeVisible();
   await expect(page.locator('.playground-result')).toHaveCount(0);
   await lab.button('Show the answer').click();
-  await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/, PATIENCE);
+  await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/);
   await expect(page).toHaveURL(/#v2\./);
   const shown = page.url();
   await slider(page, 'Servers').press('ArrowRight');
   await expect(page).not.toHaveURL(shown);
   await page.reload();
   await expect(slider(page, 'Servers')).toHaveAttribute('aria-valuetext', '13');
-  await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/, PATIENCE);
+  await expect(lab.finding).toContainText(/Timeout 150–300 ms beats/);
 });
 
 test('the address of a question gives the command line the run on screen', async ({ lab, page }) => {
@@ -68,12 +66,12 @@ test('a link with invalid parts says why and opens the rest', async ({ lab, page
   for (const text of ['agents: 6; expected one of', 'protocol.id was left out', 'network.loss: 7'])
     await expect(page.getByRole('main')).toContainText(text);
   await expect(slider(page, 'Network latency')).toHaveAttribute('aria-valuetext', '50 ms');
-  await expect(lab.finding).toContainText(/Timeout .* beats Timeout/, PATIENCE);
+  await expect(lab.finding).toContainText(/Timeout .* beats Timeout/);
 });
 
 test('an embedded question offers only its views and controls', async ({ lab, page, address }) => {
   await page.goto(`${address}?embed&views=curve&controls=lost#gossip?agents=8`);
-  await expect(lab.finding).toContainText(/Broadcast.* beats Gossip|Gossip beats/, PATIENCE);
+  await expect(lab.finding).toContainText(/Broadcast.* beats Gossip|Gossip beats/);
   await expect(page.getByRole('slider')).toHaveAccessibleName('Packet loss');
   await expect(page.getByRole('tab')).toHaveCount(0);
 });

@@ -16,5 +16,5 @@ export async function expectNoStall(page: Page, after: string): Promise<void> {
   const before = await readProgress(page);
   if (before === null) return;
   const message = `Time stands still after:\n${after}`;
-  await expect.poll(() => readProgress(page), { message, timeout: 20_000 }).not.toBe(before);
+  await expect.poll(() => readProgress(page), { message }).not.toBe(before);
 }

@@ -40,11 +40,9 @@ test('a link to a described task opens the Playground, and the paper’s effects
 
 test('the advisor names an impossible deadline and offers to remove it', { tag: '@all' }, async ({ lab }) => {
   await lab.open('my-task?task=4_0_10_90_30_3000_5_1.4_tests&door=mine');
-  await expect(lab.answer).toContainText(/No design solves this task.*The 30 min deadline/, {
-    timeout: 45_000,
-  });
+  await expect(lab.answer).toContainText(/No design solves this task.*The 30 min deadline/);
   await lab.button('Remove the deadline').click();
-  await expect(lab.answer).toContainText(/^Try /, { timeout: 45_000 });
+  await expect(lab.answer).toContainText(/^Try /);
 });
 
 test('the advisor opens a single-price link, reprices it and rejects bad input', { tag: '@all' }, async ({
@@ -53,8 +51,8 @@ test('the advisor opens a single-price link, reprices it and rejects bad input',
 }) => {
   await lab.open('my-task?task=4_100_10_90_50_3000_5_1.4_tests&door=mine');
   const answer = page.getByText(/^Try .* a task: it solves/);
-  await expect(answer).toBeVisible({ timeout: 45_000 });
-  await expect(lab.answer).toContainText('rests on overlooked subtasks', { timeout: 45_000 });
+  await expect(answer).toBeVisible();
+  await expect(lab.answer).toContainText('rests on overlooked subtasks');
   await expect(lab.button('All parameters')).toHaveAttribute('aria-expanded', 'true');
   const before = await answer.innerText();
   const price = page.getByRole('textbox', { name: 'Output price value' });

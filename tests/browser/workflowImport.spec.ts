@@ -82,8 +82,6 @@ test('LangGraph runs open beside their simulation, and one width gets a question
 
   await paste(page, 'flowchart LR\nplan --> write --> review');
   await expect(page.getByRole('status', { name: 'Report' })).toContainText('read as a workflow: 3 nodes');
-  await expect(page.getByText(/^(By the end of this run, r|R)uns average/).first()).toBeVisible({
-    timeout: 30_000,
-  });
+  await expect(page.getByText(/^(By the end of this run, r|R)uns average/).first()).toBeVisible();
   await expect(page.getByRole('button', { name: 'All parameters' })).toBeVisible();
 });

@@ -346,7 +346,7 @@ test('the first step keeps its finished picture after a drag, and offers to repl
   await expect(controlOf(page)).toHaveAttribute('data-due', 'true');
   const timeline = page.getByRole('slider', { name: 'Time', exact: true });
   // Before its effect, the run would simply play on.
-  await expect(timeline).toHaveValue('1', { timeout: 40_000 });
+  await expect(timeline).toHaveValue('1');
   await controlOf(page).getByRole('slider', { name: 'Agents' }).press('End');
   const offer = page.getByRole('button', { name: 'Watch again' });
   await expect(offer).toBeVisible();

@@ -66,7 +66,7 @@ test('Try crashes the leader and pauses at the next election', async ({ playgrou
   await expect(page.getByRole('group', { name: 'Playback' })).toContainText('The leader crashed');
   await playground.button('Play').click();
   const status = page.getByRole('status', { name: 'Run status' });
-  await expect(status).toContainText(/Paused: .* is elected leader for term [2-9]/, { timeout: 30_000 });
+  await expect(status).toContainText(/Paused: .* is elected leader for term [2-9]/);
   await playground.button('Play').click();
   await expect(status).not.toContainText('Paused');
 });

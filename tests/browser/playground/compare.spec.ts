@@ -5,7 +5,6 @@ import { programScenario } from '../../../src/programs/starters.ts';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const PATIENCE = { timeout: 45_000 };
 const listOf = (page: Page) => page.getByRole('group', { name: 'Compare' });
 const rowOf = (page: Page, name: string) => listOf(page).getByRole('row', { name: new RegExp(`^${name}`) });
 const boxOf = (page: Page, name: string) => rowOf(page, name).getByRole('checkbox');
@@ -26,10 +25,7 @@ test('three clicks put two topologies side by side, and unticking gives the card
   await expect(rowOf(page, 'Ring')).toContainText('74%');
   await boxOf(page, 'Ring').click();
   await expect(namesOf(page)).toHaveText(['Grid', 'Ring']);
-  await expect(page.locator('.playground-result[data-stale=false]')).toContainText(
-    'Grid beats Ring',
-    PATIENCE,
-  );
+  await expect(page.locator('.playground-result[data-stale=false]')).toContainText('Grid beats Ring');
   await expect(page.getByRole('switch', { name: /^Sending limit/ })).toBeVisible();
   expect(await findings(page)).toEqual([]);
 
@@ -60,7 +56,7 @@ test('a list is stale as soon as a setting changes, and keeps the earlier curves
     return states;
   });
   await playground.type('Agents', '8');
-  await expect(rowOf(page, 'Direct broadcast')).toContainText('14', PATIENCE);
+  await expect(rowOf(page, 'Direct broadcast')).toContainText('14');
   const states = await seen.jsonValue();
   expect([states.at(0), states.at(-1)]).toEqual(['true at 16 agents', 'false at 8 agents']);
   await expect(rowOf(page, 'Gossip').locator('.ranking-earlier')).toHaveAttribute('d', /^M/);
@@ -77,7 +73,7 @@ test('consensus protocols share a measure in Scaling, export as CSV, and Undo re
   expect(csv).toMatch(/Protocol,Messages per commit,Latency \(s\),Note,Agents = 3/);
   expect(csv).toMatch(/^PBFT,46\.\d+,0\.06\d+,Survives liars too,/m);
   await boxOf(page, 'PBFT').click();
-  await expect(playground.view).toContainText('Raft beats PBFT', PATIENCE);
+  await expect(playground.view).toContainText('Raft beats PBFT');
   await playground.show('Run');
   await expect(namesOf(page)).toHaveText(['Raft', 'PBFT']);
   await playground.click('Undo');
@@ -92,7 +88,7 @@ test('a question lists its alternatives too, and is back after Undo and Done', a
   await playground.click('Show the answer');
   await expect(namesOf(page)).toHaveCount(3);
   await openList(page, 'Protocol');
-  await expect(rowOf(page, 'PBFT').getByRole('cell').first()).toHaveText(/^\d/, PATIENCE);
+  await expect(rowOf(page, 'PBFT').getByRole('cell').first()).toHaveText(/^\d/);
   await boxOf(page, 'PBFT').click();
   await expect(namesOf(page)).toHaveText(['Raft', 'PBFT']);
   await playground.click('Undo');
@@ -107,8 +103,8 @@ test('a program is ranked among the built-in protocols', async ({ playground, pa
   const own = listOf(page)
     .getByRole('row')
     .filter({ has: page.getByRole('checkbox', { checked: true }) });
-  await expect(own.getByRole('cell').first()).toHaveText(/^\d/, PATIENCE);
-  await expect(rowOf(page, 'Flooding').getByRole('cell').first()).toHaveText(/^\d/, PATIENCE);
+  await expect(own.getByRole('cell').first()).toHaveText(/^\d/);
+  await expect(rowOf(page, 'Flooding').getByRole('cell').first()).toHaveText(/^\d/);
 });
 
 test.describe('on a phone', () => {

@@ -59,7 +59,7 @@ test('after a change, the old curve stays as a ghost until the new one arrives',
     ),
     playground.type('Degree', '4'),
   ]);
-  await expect(curve).toHaveAttribute('data-outdated', 'false', { timeout: 30_000 });
+  await expect(curve).toHaveAttribute('data-outdated', 'false');
 });
 
 test('at 1024×768 the finding is beside the tabs, and All parameters fits its button', {

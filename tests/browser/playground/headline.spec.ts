@@ -19,7 +19,7 @@ test('the headline follows a setting and not the playhead, and keeps its height'
 
   await playground.field('Shortcuts').fill('0');
   await playground.field('Shortcuts').press('Enter');
-  await expect(headline.filter({ hasNotText: shipped })).toHaveText(/tie at every size/, { timeout: 30_000 });
+  await expect(headline.filter({ hasNotText: shipped })).toHaveText(/tie at every size/);
   expect(await row.boundingBox()).toEqual(box);
   await playground.click('Undo');
   await expect(headline).toHaveText(shipped);

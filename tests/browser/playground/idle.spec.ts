@@ -24,7 +24,7 @@ async function expectIdle(page: Page): Promise<void> {
     await new Promise((resolve) => setTimeout(resolve, 500));
     return performance.getEntriesByType('mark').map(({ name }) => name);
   };
-  await expect.poll(() => page.evaluate(listWork), { timeout: 30_000 }).toEqual([]);
+  await expect.poll(() => page.evaluate(listWork)).toEqual([]);
 }
 
 for (const id of ['gossip', 'votes-level-off'])

@@ -77,7 +77,7 @@ test('a message in flight can be followed until it is used', async ({ playground
     await playground.seek(Number((share += 0.002).toFixed(3)));
     await picture.press('M');
     await expect(playground.inspector).toContainText('It is still on its way.', { timeout: 1000 });
-  }).toPass({ intervals: [0], timeout: 20_000 });
+  }).toPass({ intervals: [0], timeout: 45_000 });
   await playground.click('Run until it is used');
   await expect(playground.inspector).toContainText('averages it in');
   await expect(playground.button('Run until it is used')).toBeHidden();

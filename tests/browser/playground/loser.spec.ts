@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const PATIENCE = { timeout: 45_000 };
 const headlineOf = (page: Page) => page.locator('.playground-result[data-stale=false]');
 const nameOf = (page: Page, name: string) =>
   page.locator('.playground-run-name').getByRole('button', { name, exact: true });
@@ -12,7 +11,7 @@ test.beforeEach(async ({ playground, page }) => {
   const list = page.getByRole('group', { name: 'Compare' });
   for (const name of [/^Star/, /^Small world/])
     await list.getByRole('row', { name }).getByRole('checkbox').click();
-  await expect(headlineOf(page)).toContainText('between Small world (61%) and Star (36%)', PATIENCE);
+  await expect(headlineOf(page)).toContainText('between Small world (61%) and Star (36%)');
 });
 
 test('a click on the loser says why it lost, and Try runs the test as one undo step', async ({
@@ -21,7 +20,7 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
 }) => {
   await nameOf(page, 'Star').click();
   await expect(headlineOf(page)).toContainText('Small world beats Star');
-  await expect(page.locator('.playground-reason')).toContainText('Star is behind because', PATIENCE);
+  await expect(page.locator('.playground-reason')).toContainText('Star is behind because');
   await playground.button('Why?').click();
   const reason = page.getByRole('region', { name: 'Why is Star behind Small world?' });
   await expect(reason.getByRole('row')).toHaveText([
@@ -34,15 +33,12 @@ test('a click on the loser says why it lost, and Try runs the test as one undo s
 
   await playground.button('Try: With equal weights').click();
   const figures = page.locator('.playground-pane .playground-number strong');
-  await expect(figures.nth(1)).toHaveText('51%', PATIENCE);
+  await expect(figures.nth(1)).toHaveText('51%');
   await expect(figures.nth(2)).toHaveText('62%');
-  await expect(page.locator('.playground-reason')).toHaveText(
-    /^Star was behind because .*51%, against 62%/,
-    PATIENCE,
-  );
+  await expect(page.locator('.playground-reason')).toHaveText(/^Star was behind because .*51%, against 62%/);
   await expect(page.getByText('No reason was found')).toHaveCount(0);
   await playground.click('Undo');
-  await expect(figures.nth(1)).toHaveText('36%', PATIENCE);
+  await expect(figures.nth(1)).toHaveText('36%');
   await expect(reason).toBeVisible();
 });
 
@@ -59,7 +55,7 @@ test('the curve and a key select a design too, and the link keeps it', async ({ 
   await nameOf(page, 'Star').click();
   await playground.settle();
   await page.reload();
-  await expect(headlineOf(page)).toContainText('Small world beats Star', PATIENCE);
+  await expect(headlineOf(page)).toContainText('Small world beats Star');
   await playground.button('Menu of Star').click();
   await expect(page.getByRole('group', { name: 'Settings of Star' })).toBeVisible();
   await page.keyboard.press('Escape');

@@ -1,8 +1,6 @@
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const PATIENCE = { timeout: 45_000 };
-
 test('the reason for the last tick arrives in place, follows the settings and survives a reload', async ({
   playground,
   page,
@@ -17,23 +15,20 @@ test('the reason for the last tick arrives in place, follows the settings and su
   await boxOf('Star').click();
   await expect(reason).toHaveAttribute('aria-live', 'polite');
   const before = await view.boundingBox();
-  await expect(reason).toHaveText(
-    /Star is behind because its agents depend on a hub with 47 neighbours/,
-    PATIENCE,
-  );
+  await expect(reason).toHaveText(/Star is behind because its agents depend on a hub with 47 neighbours/);
   expect(await view.boundingBox()).toEqual(before);
   expect(await findings(page)).toEqual([]);
 
   await boxOf('Complete graph').click();
-  await expect(reason).toHaveText(/Complete graph is behind because of the sending limit/, PATIENCE);
+  await expect(reason).toHaveText(/Complete graph is behind because of the sending limit/);
   await playground.button('Done comparing').click();
   await expect(page).not.toHaveURL(/compare=/);
   await page.reload();
-  await expect(reason).toHaveText(/Complete graph is behind because of the sending limit/, PATIENCE);
+  await expect(reason).toHaveText(/Complete graph is behind because of the sending limit/);
 
   // Without the limit, Complete graph leads.
   await page.getByRole('switch', { name: /^Sending limit/ }).click();
   await expect(reason).not.toContainText('Complete graph is behind');
-  await expect(reason).toHaveText(/Grid is behind because its agents are 3.9 hops apart/, PATIENCE);
+  await expect(reason).toHaveText(/Grid is behind because its agents are 3.9 hops apart/);
   await expect(page.locator('.playground-cause')).not.toContainText('Biggest effect');
 });

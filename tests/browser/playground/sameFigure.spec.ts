@@ -25,7 +25,7 @@ test('a measure from Scaling gets its headline in Run, with Undo and Restore', a
   await playground.show('Scaling');
   await playground.choose('Measure', 'Messages sent');
   await playground.show('Run');
-  await expect(headlineOf(page)).toContainText('messages sent', { timeout: 40_000 });
+  await expect(headlineOf(page)).toContainText('messages sent');
   await playground.click('Undo');
   await expect(headlineOf(page)).toHaveText(shipped);
   await playground.click('Redo');
@@ -87,7 +87,7 @@ test('the keyboard gets from Why? to a tested prediction, and keeps its focus', 
   await expect(focusedControl(page)).toHaveCount(1);
   await expect(playground.picker('Design').locator('option')).toHaveCount(3);
   await playground.button('Test this prediction').press('Enter');
-  await expect(playground.view).toContainText('the predicted interval', { timeout: 40_000 });
+  await expect(playground.view).toContainText('the predicted interval');
   await expect(playground.view.locator(focusedControl(page))).toHaveCount(1);
 });
 
@@ -107,5 +107,5 @@ test('the advisor’s figures are the Playground’s', async ({ playground, lab,
   const [, team, single] = /solves ([\d.]+%), against ([\d.]+%)/.exec(await lab.answer.innerText())!;
   await page.getByRole('link', { name: 'Open in Playground' }).click();
   const figures = new RegExp(`${team}\\s*of tasks solved.*${single}\\s*of tasks solved`);
-  await expect(playground.view).toContainText(figures, { timeout: 40_000 });
+  await expect(playground.view).toContainText(figures);
 });

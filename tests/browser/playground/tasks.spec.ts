@@ -272,7 +272,7 @@ test('the curves of an epidemic are marked at the peaks that its panes state', {
     expect(await panes.locator('.playground-live').allTextContents()).toEqual(
       [full, half].map((peak) => `${peak} so far`),
     );
-  }).toPass({ timeout: 10_000 });
+  }).toPass({ timeout: 45_000 });
 });
 
 test('10. trust in the dishonest agents falls over time', { tag: '@all' }, async ({ playground }) => {

@@ -2,7 +2,6 @@ import type { Page } from '@playwright/test';
 import { findings } from '../axe.ts';
 import { expect, test } from './fixture.ts';
 
-const PATIENCE = { timeout: 45_000 };
 const listOf = (page: Page) => page.getByRole('group', { name: 'Compare' });
 const rowOf = (page: Page, name: string) => listOf(page).getByRole('row', { name: new RegExp(`^${name}`) });
 const paneOf = (page: Page, name: string) => page.getByRole('region', { name, exact: true });
@@ -10,7 +9,7 @@ const paneOf = (page: Page, name: string) => page.getByRole('region', { name, ex
 async function tick(page: Page, ...names: string[]) {
   for (const name of names) {
     await rowOf(page, name).getByRole('checkbox').click();
-    await expect(paneOf(page, name)).toBeVisible(PATIENCE);
+    await expect(paneOf(page, name)).toBeVisible();
   }
 }
 
@@ -20,10 +19,7 @@ test('ticked topologies stand in a row under one measure, until a layout is chos
 }) => {
   await playground.open('playground?example=hidden-picture&compare=topology');
   await tick(page, 'Ring', 'Star');
-  await expect(page.locator('.playground-measure')).toHaveText(
-    'Match with the picture, mean after 30 s',
-    PATIENCE,
-  );
+  await expect(page.locator('.playground-measure')).toHaveText('Match with the picture, mean after 30 s');
   const boxes = await Promise.all(['Grid', 'Ring', 'Star'].map((name) => paneOf(page, name).boundingBox()));
   expect(new Set(boxes.map((box) => box?.y)).size).toBe(1);
   const star = paneOf(page, 'Star').getByRole('img');
@@ -57,7 +53,7 @@ test('a ticked run without a figure gives its row’s reason, also after the lis
   await playground.open('playground?example=gossip&compare=topology');
   await tick(page, 'Ring');
   const reason = rowOf(page, 'Ring').getByRole('cell');
-  await expect(reason).toHaveText(/^Over \d+\ss$/, PATIENCE);
+  await expect(reason).toHaveText(/^Over \d+\ss$/);
   const text = await reason.innerText();
   await playground.button('Done comparing').click();
   await expect(paneOf(page, 'Ring').locator('header')).toHaveText(`Ring ${text}`);
@@ -69,7 +65,7 @@ test('after a tick, the timeline lasts until the slower run is decided', async (
   await expect(async () => {
     await playground.seek(1);
     await expect(paneOf(page, 'Star')).toContainText('100% of agents reached', { timeout: 3000 });
-  }).toPass(PATIENCE);
+  }).toPass();
 });
 
 test('a link scrolls its ticked row into view in a low window', async ({ playground, page }) => {
@@ -78,5 +74,5 @@ test('a link scrolls its ticked row into view in a low window', async ({ playgro
   await tick(page, 'Star');
   await expect(page).toHaveURL(/#v\d/);
   await page.reload();
-  await expect(rowOf(page, 'Star')).toBeInViewport({ ratio: 0.9, ...PATIENCE });
+  await expect(rowOf(page, 'Star')).toBeInViewport({ ratio: 0.9 });
 });

@@ -4,15 +4,13 @@ import { findExample, tweak } from '../../app/playground/tweaks.ts';
 import { findings } from '../axe.ts';
 import { expect, type PlaygroundDriver, test } from './fixture.ts';
 
-const PATIENCE = { timeout: 45_000 };
-
 const causesOf = (page: Page) => page.getByRole('region', { name: 'What made the difference?' });
 const remediesOf = (page: Page) => page.getByRole('region', { name: 'What would help?' });
 const switchOf = (page: Page, name: string) => page.getByRole('switch', { name, exact: true });
 
 async function expectRows(page: Page, rows: RegExp[]): Promise<void> {
-  await expect(causesOf(page).getByRole('row')).toHaveText(rows, PATIENCE);
-  await expect(causesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+  await expect(causesOf(page).getByRole('row')).toHaveText(rows);
+  await expect(causesOf(page)).toHaveAttribute('aria-busy', 'false');
 }
 
 async function askAboutLiars(playground: PlaygroundDriver, page: Page): Promise<void> {
@@ -37,7 +35,7 @@ test('Why? ranks the changes, and Try applies a remedy as one undo step', async 
     'Crashes only',
   ]);
 
-  await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false', PATIENCE);
+  await expect(remediesOf(page)).toHaveAttribute('aria-busy', 'false');
   expect(await findings(page)).toEqual([]);
   await expect(remediesOf(page).getByRole('button', { name: /^Without Liars \d+%/ })).toBeVisible();
   // Undoing a change takes its place among the remedies by its figure.
@@ -110,7 +108,7 @@ test('a card keeps its words after a change, and the line leads to each design�
   await playground.field('Memory per machine').fill('32');
   await playground.field('Memory per machine').press('Enter');
   const line = page.locator('.playground-cause');
-  await expect(line).toHaveText('Biggest effect on Monolith: Memory per machine 32 GB · Why?', PATIENCE);
+  await expect(line).toHaveText('Biggest effect on Monolith: Memory per machine 32 GB · Why?');
   await expect(page.locator('.playground-result')).toContainText(/^A monolith needs only .* because/);
   expect(await playground.view.boundingBox()).toEqual(picture);
   await line.getByRole('button').click();
@@ -135,7 +133,7 @@ for (const window of [
     await page.setViewportSize(window);
     await playground.open(encodeLink(tweak(tweak(document, 'agents', 24), 'architecture.coherency', 0.01)));
     await playground.click('Why?');
-    await expect(causesOf(page).getByRole('columnheader')).toHaveCount(4, PATIENCE);
+    await expect(causesOf(page).getByRole('columnheader')).toHaveCount(4);
     await expect(page.locator('.playground-cause')).toBeHidden();
     await expect(causesOf(page).getByText(/^Biggest effect/)).toBeInViewport({ ratio: 0.99 });
     await expect(causesOf(page).getByRole('row').last()).toBeInViewport({ ratio: 0.99 });
@@ -150,7 +148,7 @@ test('a typed size is measured at that size', { tag: '@all' }, async ({ playgrou
   await playground.type('Packet loss', '40%');
   await playground.type('Agents', '17');
   const headline = page.locator('.playground-result[data-stale="false"]');
-  await expect(headline).toContainText(' beats ', PATIENCE);
+  await expect(headline).toContainText(' beats ');
   await expectRows(page, [/^Kept run/, /^Packet loss 40% \d/]);
   const [figure] = /[\d.,]+(?=\s*$)/.exec(await causesOf(page).getByRole('row').last().innerText()) ?? [];
   await expect(playground.view).toContainText(figure ?? 'no figure');
@@ -161,12 +159,12 @@ test('with the panel closed, the example’s Try becomes the best remedy', async
   const button = page.locator('button.playground-try');
   await switchOf(page, 'Liars').click();
   await switchOf(page, 'Crashes').click();
-  await expect(button).toHaveText('Try: Drop outliers + Reconnect', PATIENCE);
+  await expect(button).toHaveText('Try: Drop outliers + Reconnect');
   await button.press('Enter');
   await expect(switchOf(page, 'Reconnect')).toBeChecked();
   await expect(button).toHaveText('Applied: Drop outliers + Reconnect');
   await expect(button).toBeFocused();
   await playground.click('Undo');
   await expect(switchOf(page, 'Drop outliers')).not.toBeChecked();
-  await expect(button).toHaveText('Try: Drop outliers + Reconnect', PATIENCE);
+  await expect(button).toHaveText('Try: Drop outliers + Reconnect');
 });

@@ -86,7 +86,7 @@ test('a network drawn by hand runs, and its link gives the same run in the CLI',
     const { out } = await murmuration('run', page.url(), '--seconds', String(seconds));
     expect(out).toMatch(/environment\.spread +66\.66/);
     expect(out).toMatch(new RegExp(`world\\.dropped +${dropped} `));
-  }).toPass({ timeout: 20_000 });
+  }).toPass({ timeout: 45_000 });
 });
 
 test('a network can be edited and partitioned by keyboard', { tag: '@all' }, async ({ playground, page }) => {

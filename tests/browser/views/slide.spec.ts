@@ -191,7 +191,7 @@ test('a slide from the Scaling tab has that tab’s headline', async ({ playgrou
   await playground.open('playground?example=quorums');
   await playground.show('Scaling');
   const headline = page.locator('.scaling-answer[aria-busy=false] .playground-result');
-  await expect(headline).toHaveText(/\w/, { timeout: 45_000 });
+  await expect(headline).toHaveText(/\w/);
   const shown = (await headline.textContent())!;
   const saved = page.waitForEvent('download');
   await choose(playground, 'Slide');
