@@ -66,6 +66,8 @@ const pictures: Record<string, Arrange> = {
   },
   'your-system': async (playground) => {
     await playground.open('your-system');
+    // The table of steps loads after the page, and until then the field would be looked up in All parameters.
+    await playground.field('Agents').waitFor();
     await playground.type('Agents', '12');
     await playground.seek(0.3);
   },
