@@ -87,20 +87,22 @@ function serializeField(study: Study, field: (typeof IDENTITY_FIELDS)[number]): 
   return sortedJson({ ...value, title: undefined });
 }
 
-/** Describes the first difference between two studies, or returns null. Engines are not compared. */
+/** Describes the first difference between two studies, or returns null. Engines and imports are not compared. */
 export function findStudyDifference(first: Header, second: Header): string | null {
   const digests = [first, second].map(
     ({ modules }) => modules.map(({ digest }) => digest).join(', ') || 'none',
   );
   if (digests[0] !== digests[1]) return `registered modules ${digests.join(' vs ')}`;
-  const edited = first.modules.find(({ imports }, i) => imports && imports !== second.modules[i].imports);
-  if (edited) return `another version of a file that ${edited.address} imports`;
   for (const field of IDENTITY_FIELDS) {
     const [a, b] = [first, second].map(({ study }) => serializeField(study, field));
     if (a !== b) return `${field} ${excerptDifference(a, b)} vs ${excerptDifference(b, a)}`;
   }
   return null;
 }
+
+/** Whether two tables of one study were written with different versions of the files that its custom modules import. */
+export const differInImports = (first: Header, second: Header): boolean =>
+  first.modules.some(({ imports }, i) => imports !== second.modules[i].imports);
 
 /** The part of `text` around its first difference from `other`. */
 function excerptDifference(text: string, other: string): string {

@@ -6,7 +6,7 @@ import { closeSync, existsSync, openSync, readSync, rmSync } from 'node:fs';
 import { listSome } from '../../../input/report.ts';
 import { describeCutShort } from '../warnings.ts';
 import { checkOutputPath, createRowFormatter, formatHeader, formatOf, type TableFormat } from './format.ts';
-import { findStudyDifference, type Header, shardCount, shardOfRun } from './header.ts';
+import { differInImports, findStudyDifference, type Header, shardCount, shardOfRun } from './header.ts';
 import { replaceFile, writeLines } from './lines.ts';
 import { TableReader } from './reader.ts';
 
@@ -55,6 +55,10 @@ function mergeHeaders(inputs: readonly Input[]): Header {
       throw new RangeError(
         `${first.path} and ${path} were written by different engines (${first.header.engine} vs ${header.engine}); repeat the older shard's study command to verify and update it`,
       );
+    if (differInImports(first.header, header))
+      throw new RangeError(
+        `${first.path} and ${path} were written with different versions of a file that a custom module imports; repeat the older shard's study command to verify and update it`,
+      );
   }
   const engines = [...new Set(inputs.flatMap(({ header }) => header.previousEngines ?? []))].sort();
   return { ...first.header, shard: undefined, previousEngines: engines.length > 0 ? engines : undefined };
@@ -67,6 +71,7 @@ function isSafeToReplace(path: string, merged: Header): boolean {
     if (!reader.header) return true;
     if (findStudyDifference(reader.header, merged) !== null) return false;
     if (![merged.engine, ...(merged.previousEngines ?? [])].includes(reader.header.engine)) return false;
+    if (reader.header.engine === merged.engine && differInImports(reader.header, merged)) return false;
     for (const { run } of reader.rows()) if (run >= merged.runs) return false;
     return reader.extraColumns.length === 0;
   } catch {

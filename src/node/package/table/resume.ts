@@ -9,7 +9,7 @@ import type { Cell, Row } from '../../../analysis/studies/study.ts';
 import type { Runner } from '../../../analysis/studies/thread.ts';
 import { withoutUnfinished } from '../unfinished.ts';
 import { checkOutputPath } from './format.ts';
-import { findStudyDifference, type Header } from './header.ts';
+import { differInImports, findStudyDifference, type Header } from './header.ts';
 import { loadTable } from './read.ts';
 
 const SLICE_MS = 50;
@@ -76,7 +76,7 @@ async function findChangedResult(
 
 /**
  * Decides which header and rows the output table starts with, without writing anything.
- * Rejects with a RangeError if the file belongs to another study or if this engine gives different results.
+ * Rejects with a RangeError if the file belongs to another study or if its stored runs now give different results.
  */
 export async function prepareResume(
   path: string,
@@ -102,17 +102,22 @@ export async function prepareResume(
   if (extraColumns.length > 0) refuse(`its added columns would be lost (${listSome(extraColumns)})`);
 
   const engines = new Set(header.previousEngines);
-  if (header.engine !== requested.engine && rows.length > 0) {
-    const runs = countOf(rows.length, 'runs');
-    context.onNotice?.(`${path} was written by another engine. Repeating its ${runs} to check them.`);
+  const runs = countOf(rows.length, 'runs');
+  async function verify(written: string, since: string): Promise<void> {
+    context.onNotice?.(`${path} was written ${written}. Repeating its ${runs} to check them.`);
     // A change may affect only a few runs, so no sample will do.
     const change = await findChangedResult(requested, withoutUnfinished(requested.study, rows), context);
-    if (change !== null)
-      refuse(`results have changed since version ${header.murmuration}, engine ${header.engine} (${change})`);
+    if (change !== null) refuse(`results have changed since ${since} (${change})`);
+  }
+  if (header.engine !== requested.engine && rows.length > 0) {
+    await verify('by another engine', `version ${header.murmuration}, engine ${header.engine}`);
     engines.add(header.engine);
     context.warn(
       `${path} was written by engine ${header.engine}. Repeated its ${runs} with identical results; resuming.`,
     );
+  } else if (differInImports(header, requested) && rows.length > 0) {
+    const edit = 'an edit of a file that a custom module imports';
+    await verify(`before ${edit}`, edit);
   }
   // A table never shrinks: asking for fewer seeds keeps the stored rows.
   const seeds = rows.reduce(
