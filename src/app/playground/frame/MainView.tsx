@@ -1,5 +1,4 @@
 import { type ReactNode, useEffect } from 'react';
-import type { ViewSettings } from '../../../content/schema/document.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { afterPageSettles } from '../../views/drawing/firstPicture.ts';
 import { useSource } from '../source.ts';
@@ -7,7 +6,7 @@ import { loadScaling } from '../sources/SourceProvider.tsx';
 import { ChartList } from '../charts/ChartList.tsx';
 import { useOptionalSession, usePlayground } from '../context.ts';
 import { useHasLoneCurve } from '../charts/FrameCharts.tsx';
-import { loadEnvironment, loadStage, RunView } from '../picture/RunView.tsx';
+import { RunView } from '../picture/RunView.tsx';
 import { isPicture, type Views } from '../store/views.ts';
 import type { Panels } from '../usePanels.ts';
 import { useOffersAllControls } from '../host.ts';
@@ -16,14 +15,6 @@ import './mainView.css';
 const loadCompare = async () => (await import('../sideBySide/CompareView.tsx')).CompareView;
 const loadStageFrame = async () => (await import('../sideBySide/CompareView.tsx')).StageFrame;
 const loadCode = async () => (await import('../code/CodeView.tsx')).CodeView;
-
-/** Loads a view's code while the worker starts. The view itself reports a failure. */
-export function preloadView({ main, compared }: ViewSettings): void {
-  const picture = main === 'compare' ? compared : main;
-  if (main === 'compare' || main === 'stage') loadCompare().catch(() => null);
-  if (picture === 'stage') loadStage().catch(() => null);
-  if (picture === 'environment') loadEnvironment().catch(() => null);
-}
 
 interface MainViewProps {
   views: Views;
