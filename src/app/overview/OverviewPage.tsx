@@ -1,6 +1,6 @@
 import { ArrowRight } from 'lucide-react';
 import { type ReactNode, useEffect, useState } from 'react';
-import { DESIGN_LINK, splitFragment, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
+import { DESIGN_LINK, splitFragment } from '../../document/links/fragment.ts';
 import { lessonLink, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { DEFAULT_AGENTS, MAX_AGENTS } from '../../content/overview/systems.ts';
 import { HeaderAction } from '../common/HeaderActions.tsx';
@@ -9,6 +9,7 @@ import { prefersReducedMotion } from '../common/store/motion.ts';
 import { startPresenting } from '../common/store/presentation.ts';
 import { type Route, replaceHash } from '../common/store/route.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
+import { extras } from '../extras.ts';
 import { OverviewControls, type OverviewSettings, Systems } from './Systems.tsx';
 
 /** Browsers limit how often the address may change. */
@@ -56,7 +57,7 @@ function Overview({ initial }: { initial: OverviewSettings }): ReactNode {
             How far can you trust this?
           </button>
           <a href={`#${DESIGN_LINK}`}>Design a team</a>
-          <a href={`#${YOUR_SYSTEM_LINK}`}>Ask about your own system</a>
+          <a href={`#${extras.workbench.link}`}>Ask about your own system</a>
           <a href={`#${lessonLink(TOUR_ID)}`}>
             Take the tour <ArrowRight />
           </a>

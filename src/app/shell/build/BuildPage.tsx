@@ -7,6 +7,7 @@ import { Lazy } from '../../common/Lazy.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { placesStore } from '../../common/store/route.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
+import { extras } from '../../extras.ts';
 import { openBlank, StartItems } from '../../gallery/StartItems.tsx';
 import { Thumbnail } from '../../gallery/Thumbnail.tsx';
 import { PasteChart } from './PasteChart.tsx';
@@ -59,7 +60,7 @@ export function BuildPage(): ReactNode {
             Paste a Mermaid chart
           </button>
         </Start>
-        <Start title="How many agents should I run?" hash={build} picture="your-system">
+        <Start title="How many agents should I run?" hash={build} picture={extras.workbench.link}>
           Describe the steps and limits of your system, and see where agents would wait and what to fix first.
         </Start>
       </ul>
