@@ -11,7 +11,7 @@ import {
   type Start,
 } from './store/challenge.ts';
 import { applyChanges, type Changes } from './store/changes.ts';
-import { restrictAttempt, runCheck } from './store/runCheck.ts';
+import { preloadCheck, restrictAttempt, runCheck } from './store/runCheck.ts';
 import { skipToTime } from './store/verdict.ts';
 import type { StepWork } from './store/progress.ts';
 import type { WorkEvent } from './store/work.ts';
@@ -21,6 +21,7 @@ import { showError } from '../common/store/errors.ts';
 import { type Catalog, isSameValue } from '../../document/parameters.ts';
 import { reviseDocument } from '../../document/revise.ts';
 import { formatCount } from '../common/format.ts';
+import { afterPageSettles } from '../views/drawing/firstPicture.ts';
 
 export interface ChallengeState {
   /** Absent before the first check, and once the run has changed. */
@@ -100,6 +101,10 @@ export function useChallenge(
     controller.store.setState({ gradesActions });
     return () => controller.store.setState({ gradesActions: false });
   }, [controller, gradesActions]);
+
+  useEffect(() => {
+    if (step.challenge) void afterPageSettles().then(() => isOnScreen.current && preloadCheck(step, start));
+  }, [step, start]);
 
   /** Cancels the check in progress, if any, and returns the signal for the next. */
   function replaceRequest(): AbortSignal {

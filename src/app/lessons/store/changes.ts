@@ -62,6 +62,13 @@ function listOfferedSettings(
     .flatMap(({ options }) => options.map(({ set }) => set));
 }
 
+/** Whether a control of the step exchanges, adds or removes a whole module. */
+export function choosesModules(step: Permissions, { display }: Start): boolean {
+  const offered = listOfferedSettings(step, display).flatMap((set) => Object.keys(set));
+  const paths = [...listControlPaths(step, display), ...offered];
+  return [...single, ...several].some((family) => paths.includes(family));
+}
+
 /** Whether a control of the step sets a path to any value. */
 function isControlled(step: Permissions, { display }: Start, path: string): boolean {
   const paths = listControlPaths(step, display);

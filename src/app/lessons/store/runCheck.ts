@@ -1,10 +1,17 @@
 import type { Challenge } from '../../../teaching/lessons/lesson.ts';
 import type { Catalog } from '../../../document/parameters.ts';
-import { openSeries } from '../../session/client.ts';
-import { callEditor } from '../../playground/store/editorClient.ts';
+import { openSeries, preloadRuns } from '../../session/client.ts';
+import { callEditor, callEditorOnce } from '../../playground/store/editorClient.ts';
 import { type ChoiceRule, findAdjustments } from './adjustments.ts';
-import { applyChanges, type Changes, changesOf, type Permissions } from './changes.ts';
+import { applyChanges, type Changes, changesOf, choosesModules, type Permissions } from './changes.ts';
 import { type Attempt, type ChallengeResult, checkChallenge, type Start } from './challenge.ts';
+
+/** Starts the workers that a step's check needs, which takes longer than most checks. The check reports a failure. */
+export function preloadCheck(step: Permissions, start: Start): void {
+  preloadRuns([start], 'series');
+  if (step.controls && choosesModules(step, start))
+    callEditorOnce((editor) => editor.preload(start.scenario)).catch(() => undefined);
+}
 
 /** Checks an attempt at a challenge in the background worker. Aborting stops the simulation and rejects. */
 export async function runCheck(
