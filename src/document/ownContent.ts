@@ -1,11 +1,11 @@
 /** What was typed, drawn or imported, as opposed to set with a slider, a menu or a switch. */
-import type { PlaygroundDocument } from '../content/schema/document.ts';
+import type { PlaygroundDocument, PinnedRun } from '../content/schema/document.ts';
 import { programsOf } from '../engine/contract/program.ts';
+import { runsOf } from './designs.ts';
 import { originalOf } from './links/exampleLink.ts';
 import { type Catalog, isSameValue, modulesOf, parametersOf, withLiveValues } from './parameters.ts';
 
-function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown[] {
-  const { scenario, commands, pinned, view } = document;
+function listRunContent(catalog: Catalog, { scenario, commands, name }: PinnedRun): unknown[] {
   const values = modulesOf(catalog, withLiveValues(scenario, commands)).flatMap((module) => {
     const ofDemo = Object.values(module.description.demo?.values ?? {});
     return parametersOf(module)
@@ -16,17 +16,13 @@ function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown
   });
   const programs = programsOf(scenario).map(({ source }) => source);
   const drawing = commands.filter((command) => command.do === 'place');
-  const names = [document, ...pinned].map(({ name }) => name);
-  return [
-    ...values,
-    ...programs,
-    ...drawing,
-    ...names,
-    view.title,
-    view.about,
-    view.headline,
-    view.measured,
-  ].filter((one) => one !== undefined);
+  return [...values, ...programs, ...drawing, name];
+}
+
+function listOwnContent(catalog: Catalog, document: PlaygroundDocument): unknown[] {
+  const { title, about, headline, measured } = document.view;
+  const ofRuns = runsOf(document).flatMap((run) => listRunContent(catalog, run));
+  return [...ofRuns, title, about, headline, measured].filter((one) => one !== undefined);
 }
 
 /** Whether a document has such content that none of the `others` has. */

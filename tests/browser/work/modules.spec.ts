@@ -32,6 +32,26 @@ for (const { scenario, menu, id, content, tag } of [
     await expect.poll(saved).toContain(content);
   });
 
+test('another Topology for a linked run leaves its own in Your work', async ({ playground, page }) => {
+  const scenario = { ...drawn, topology: { id: 'star' } };
+  const linked = { scenario: drawn, commands: [], linked: true, name: 'Drawn', own: ['topology'] };
+  await playground.openExample('gossip');
+  await playground.dropFile(
+    'mine.json',
+    encodeFile({ scenario, commands: [], pinned: [linked], view: { title: 'Mine', main: 'compare' } }),
+  );
+  await playground.button('Menu of Drawn').click();
+  await playground.click('Edit Drawn');
+  await playground.choose('Topology', 'ring');
+  await expect(playground.report).toContainText('Your work keeps the former scenario');
+  await page.reload();
+  await playground.settle();
+  expect(JSON.parse(await playground.download('Save')).scenario.topology.id).toBe('star');
+  expect(await playground.download('Save')).not.toContain('Ada Bo');
+  await openFromList(playground, /mine\.json/);
+  await expect.poll(() => playground.download('Save')).toContain('Ada Bo');
+});
+
 test('Other systems lists demos, and the edits stay in Your work', { tag: '@all' }, async ({
   playground,
   page,
@@ -52,4 +72,24 @@ test('Other systems lists demos, and the edits stay in Your work', { tag: '@all'
   await listIn(page).getByRole('listitem').filter({ hasText: '7 agents' }).getByRole('link').click();
   await expect(playground.title).toHaveText(title);
   expect(JSON.parse(await playground.download('Save')).scenario.agents).toBe(7);
+});
+
+test('another Task leaves an edited workflow in Your work', async ({ playground, page }) => {
+  const saved = async () => JSON.parse(await playground.download('Save')).scenario.environment;
+  await playground.open();
+  await playground.dropFile('flow.mmd', 'flowchart LR\nPlanner --> Tester --> Reviewer');
+  await playground.picker('Tester: Model (assumed)').selectOption('Strong');
+  await playground.settle();
+  const edited = await saved();
+  await playground.choose('Task', 'other systems');
+  await page
+    .getByRole('dialog')
+    .getByRole('option', { name: /Task: / })
+    .first()
+    .click();
+  await expect(playground.picker('Tester: Model')).toBeHidden();
+  await page.reload();
+  await playground.settle();
+  await openFromList(playground, /flow\.mmd/);
+  await expect.poll(saved).toEqual(edited);
 });

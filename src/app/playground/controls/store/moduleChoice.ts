@@ -49,6 +49,16 @@ export function overwritesWork(state: PlaygroundState, revised: PlaygroundDocume
   return losesContent(state.catalog, restarted, revised);
 }
 
+/** The restart, saved as a new item of Your work if it would overwrite such content. */
+export function protectWork(state: PlaygroundState, restart: Restart): Restart {
+  if (!overwritesWork(state, reviseForRestart(state, restart.scenario, restart).document)) return restart;
+  const lines = [
+    ...(restart.report?.lines ?? []),
+    'Your work keeps the former scenario, with what you wrote, drew or imported for it.',
+  ];
+  return { ...restart, report: { lines }, origin: { work: {} } };
+}
+
 /** The designs that the choice reaches, each before and after it. */
 function listChanges(before: PlaygroundDocument, after: PlaygroundDocument): RunChange[] {
   return runsOf(after).flatMap(({ design, scenario, commands }, run) => {
@@ -101,12 +111,10 @@ export async function planChoice(
     keepAxis(service, catalog, document, revised),
     explainNoEffect(state, revised, family, service),
   ]);
-  const startsItem = overwritesWork(state, revised);
   const lines = describeAdjustments(catalog, before, restart.scenario, family).concat(
     noEffect ?? [],
     notice ?? [],
-    startsItem ? 'Your work keeps the former scenario, with what you wrote, drew or imported for it.' : [],
   );
   const view = { ...restart.view, ...(scaling && { scaling }) };
-  return { ...restart, view, report: { lines }, ...(startsItem && { origin: { work: {} } }) };
+  return protectWork(state, { ...restart, view, report: { lines } });
 }
