@@ -1,5 +1,5 @@
-import { expect, it } from 'vitest';
-import { restartOnPage } from '../../src/app/playground/controls/store/moduleChoice.ts';
+import { describe, expect, it } from 'vitest';
+import { planChoice, restartOnPage } from '../../src/app/playground/controls/store/moduleChoice.ts';
 import { findRestored } from '../../src/app/playground/frame/store/restore.ts';
 import { reviseForRestart } from '../../src/app/playground/store/revision.ts';
 import type { PlaygroundState } from '../../src/app/playground/store/state.ts';
@@ -8,12 +8,17 @@ import { runLabels } from '../../src/document/lineup.ts';
 import { exampleOf } from '../../src/document/links/exampleLink.ts';
 import { loadLink, loadText } from '../../src/document/links/load.ts';
 import { encodeFile } from '../../src/document/links/savedFile.ts';
+import { withValue } from '../../src/document/parameters.ts';
 import { headingOf } from '../../src/document/presentation.ts';
 import { switchesOf } from '../../src/document/switches.ts';
 import type { Scenario, SingleFamily } from '../../src/engine/contract/scenario.ts';
 import { openWorld } from '../../src/engine/open.ts';
 import { chooseModule } from '../../src/worker/playground/chooseModule.ts';
+import { editor } from '../../src/worker/playground/editor.ts';
+import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
 import { catalog, stateOf } from '../helpers/demos.ts';
+
+const service = { ...scenarioService, ...editor };
 
 const open = (example: string) => stateOf(loadLink(example).document);
 
@@ -52,6 +57,30 @@ it('the example returns with its learner after a reload too', () => {
   const back = choose(reloaded, 'learner', 'decentralized-sgd');
   expect(exampleOf(back.document)?.id).toBe('hidden-picture');
   expect(switches(back)).toEqual(switches(start));
+});
+
+describe('an example’s own module', () => {
+  const start = open('hidden-picture');
+  const { learner } = start.document.scenario;
+  async function chooseLearner(state: PlaygroundState, id: string) {
+    const plan = await planChoice({ ...state, horizon: 1 }, 'learner', id, service);
+    return { ...restart(state, plan.scenario), notice: plan.report?.lines.join(' ') };
+  }
+
+  it('returns with its values, without those that another module needed', async () => {
+    const away = await chooseLearner(start, 'gossip-learning');
+    expect(away.document.scenario.learner?.periodSeconds).toBe(8);
+    const back = await chooseLearner(away, 'decentralized-sgd');
+    expect(back.document.scenario.learner).toEqual(learner);
+    expect(back.notice).toContain('Round duration');
+  });
+
+  it('takes over a value that the user has set meanwhile', async () => {
+    const away = await chooseLearner(start, 'gossip-learning');
+    const tuned = restart(away, withValue(away.document.scenario, 'learner.periodSeconds', 9));
+    const back = await chooseLearner(tuned, 'decentralized-sgd');
+    expect(back.document.scenario.learner).toEqual({ ...learner, periodSeconds: 9 });
+  });
 });
 
 it('another task keeps the switches and stops under a heading of its own', () => {

@@ -5,6 +5,7 @@ import { describeAdjustments } from '../../../../document/adjustments.ts';
 import { viewSideBySide } from '../../../../document/comparison.ts';
 import { runsOf } from '../../../../document/designs.ts';
 import { withoutIdleDesigns } from '../../../../document/idleDesigns.ts';
+import { originalOf } from '../../../../document/links/exampleLink.ts';
 import { losesContent } from '../../../../document/ownContent.ts';
 import { type Family, isListFamily, isSameValue, modulesOf } from '../../../../document/parameters.ts';
 import { keepPage } from '../../../../document/samePage.ts';
@@ -104,7 +105,9 @@ export async function planChoice(
 ): Promise<Restart> {
   const { catalog, document, horizon } = state;
   const before = acceptedSettings(state);
-  const chosen = await service.chooseModule(before, family, id, horizon, contrastsSharing(document));
+  const example = originalOf({ ...document, display: undefined })?.scenario;
+  const keepsSharing = contrastsSharing(document);
+  const chosen = await service.chooseModule(before, family, id, horizon, keepsSharing, example);
   const restart = restartOnPage(state, family === 'faults' ? startFaultAtOnce(catalog, chosen) : chosen);
   const revised = reviseForRestart(state, restart.scenario, restart).document;
   const [{ scaling, notice }, noEffect] = await Promise.all([
