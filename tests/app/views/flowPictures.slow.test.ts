@@ -3,6 +3,7 @@ import { sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { Marks } from '../../../src/app/views/drawing/draw/marks.ts';
 import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
+import { textWidth } from '../../../src/app/views/drawing/draw/text.ts';
 import { hidesLinks } from '../../../src/app/views/environment/draw/availability.ts';
 import { assignPlanks } from '../../../src/app/views/environment/draw/flow/bridge.ts';
 import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
@@ -153,6 +154,27 @@ describe('the memory of machines', () => {
     expect(note).toEqual({ text: 'Inventory is down', isBad: true });
     expect(missed).toMatchObject({ share: 1, isOutage: true });
     expect(usual.isOutage).toBe(false);
+  });
+
+  it.each([
+    ['Inventory is down', 0, [6]],
+    ['Inventory is down', 0, [0, 6]],
+    ['A machine is down', 1, [6]],
+  ])('has “%s” under the crashed machine in run %d, with %j down', (text, run, crashed) => {
+    const { scene, data } = look('machines', 1, { run, set: { 'architecture.autoscale': false }, crashed });
+    const playback = { rate: 1, isPlaying: false, isExact: true, sampler: new NetworkRunState(data) };
+    const panel = flowPanel(
+      { data, palette, time: 1, until: 1, range: { from: 0, to: 1 }, agent: -1, playback },
+      scene,
+    );
+    const { texts, result } = capture((surface) =>
+      panel.draw(surface, { x: 0, y: 0, width: 630, height: 220 }),
+    );
+    const { rect } = result.areas.find(({ agent }) => agent === 6) ?? expect.unreachable();
+    const { x, size } = texts.find((one) => one.text === text) ?? expect.unreachable();
+    const middle = x + textWidth(text, { size, bold: true }) / 2;
+    expect(middle).toBeGreaterThan(rect.x);
+    expect(middle).toBeLessThan(rect.x + rect.width);
   });
 
   it('is not blamed while the machines cope', () => {

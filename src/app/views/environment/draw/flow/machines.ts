@@ -174,6 +174,14 @@ function drawMemoryAxis(marks: Marks, { x, y, height }: Rect): void {
   marks.word('Memory', { x: spine - 5, y: y + height / 2 }, { anchor: 'end' });
 }
 
+/** The crashed machine that the note is about. One whose whole service is down comes first. */
+function findBlamed(machines: readonly Machine[]): Machine | undefined {
+  const crashed = machines.filter(({ state, runs }) => state === 'down' && runs !== 'nothing');
+  const isServed = ({ service }: Machine): boolean =>
+    machines.some((one) => one.service === service && one.state === 'serving');
+  return crashed.find((one) => !isServed(one)) ?? crashed.at(0);
+}
+
 function describeMachine({ runs, service, state, copies, copySize, queue }: Machine): string[] {
   if (runs === 'nothing') return ['Spare'];
   return [`${service}, ${state}`, `${copies} × ${formatNumber(copySize)} GB`, `${queue} waiting`];
@@ -227,10 +235,14 @@ export const machinesLayout: FlowLayout<Scene> = {
     const others = machines.filter(({ runs }) => runs === 'other');
     if (others.length > 0) drawCalls(marks, floor + 0.4 * pieceSize, machines, scene, context);
 
-    // The note moves left to leave the name of the other services under their machines.
     const noteWidth = textWidth(note.text, { size: noteSize, bold: true });
+    // The note moves left to leave the name of the other services under their machines.
     const latestStart = (mean(others, middleOf) ?? Infinity) - 4 * noteSize - noteWidth;
-    const start = rect.width > 40 * wordSize ? clamp(latestStart, rect.x, left) : rect.x;
+    const usualStart = rect.width > 40 * wordSize ? clamp(latestStart, rect.x, left) : rect.x;
+    const blamed = findBlamed(machines);
+    const start = blamed
+      ? Math.max(rect.x, Math.min(middleOf(blamed) - noteWidth / 2, pileRoom.x - GAP - noteWidth))
+      : usualStart;
     const end =
       start +
       marks.note(
