@@ -12,7 +12,7 @@ import type { Scenario, SingleFamily } from '../engine/contract/scenario.ts';
 import { checkValue } from '../engine/contract/values.ts';
 import { runsOf } from './designs.ts';
 import { counterpart } from './differences.ts';
-import { exampleOf, originalOf } from './links/exampleLink.ts';
+import { exampleOf } from './links/exampleLink.ts';
 import {
   agentLimit,
   type Catalog,
@@ -23,7 +23,7 @@ import {
   ownerOf,
 } from './parameters.ts';
 import { controlsOf, hasChart, mainFamilyOf } from './presentation.ts';
-import { keepsListedModules, keepsModules, reviseControls } from './revise.ts';
+import { findLeftExample, keepsListedModules, keepsModules, reviseControls } from './revise.ts';
 import { reviseDisplay } from './rewiring.ts';
 import { fitsScenario } from './rows.ts';
 import { keepsMeasure } from './start.ts';
@@ -151,9 +151,8 @@ function findPage(
   after: Scenario,
 ): PlaygroundDocument {
   if (document.example === undefined || document.example !== opened.example) return document;
-  const shipped = originalOf({ ...opened, display: undefined });
-  const returns = shipped && !keepsModules(shipped, opened.scenario) && keepsModules(shipped, after);
-  return returns && !exampleOf(opened) ? shipped : opened;
+  const left = findLeftExample(opened);
+  return left && keepsModules(left, after) ? left : opened;
 }
 
 /** Gives `revised`, which is `document` with another module, as much of its page as still applies. */

@@ -83,6 +83,12 @@ describe('an example’s own module', () => {
   });
 });
 
+it('Restore leads to the example after a reload with another learner', () => {
+  const saved = encodeFile(choose(open('hidden-picture'), 'learner', 'gossip-learning').document);
+  const reloaded = stateOf(loadText(saved, 'saved.json').document);
+  expect(findRestored(reloaded)).toEqual(open('hidden-picture').document);
+});
+
 it('another task keeps the switches and stops under a heading of its own', () => {
   const state = choose(open('hidden-picture'), 'environment', 'quadratics');
   expect(headingOf(catalog, state.document).title).not.toContain('picture');

@@ -12,8 +12,7 @@ export function Modified(): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const work = usePlayground('work');
-  const opened = usePlayground('opened');
-  const original = findRestored({ catalog, document, opened, work });
+  const original = findRestored({ catalog, document, work });
   const changes = listModifications(catalog, document, original);
   const label = original === work.received ? 'Restore the shared run' : 'Restore the example';
   const [restored, setRestored] = useState<WeakRef<object> | null>(null);
