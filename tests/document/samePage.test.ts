@@ -13,7 +13,7 @@ import { headingOf } from '../../src/document/presentation.ts';
 import { switchesOf } from '../../src/document/switches.ts';
 import type { Scenario, SingleFamily } from '../../src/engine/contract/scenario.ts';
 import { openWorld } from '../../src/engine/open.ts';
-import { chooseModule } from '../../src/worker/playground/chooseModule.ts';
+import { chooseModule, moduleOf } from '../../src/worker/playground/chooseModule.ts';
 import { editor } from '../../src/worker/playground/editor.ts';
 import { scenarioService } from '../../src/worker/studies/scenarioService.ts';
 import { catalog, stateOf } from '../helpers/demos.ts';
@@ -80,6 +80,14 @@ describe('an example’s own module', () => {
     const tuned = restart(away, withValue(away.document.scenario, 'learner.periodSeconds', 9));
     const back = await chooseLearner(tuned, 'decentralized-sgd');
     expect(back.document.scenario.learner).toEqual({ ...learner, periodSeconds: 9 });
+  });
+
+  it('takes over the user’s value where that is the module’s default', () => {
+    const example = open('raft-figure-8').document.scenario;
+    const { default: usual } = moduleOf('protocol', 'raft').params.electionTimeoutMin;
+    const away = withValue(chooseModule(example, 'protocol', 'multi-paxos', 1), 'protocol.timeoutMin', usual);
+    const back = chooseModule(away, 'protocol', 'raft', 1, false, example);
+    expect(back.protocol).toEqual({ ...example.protocol, electionTimeoutMin: usual });
   });
 });
 
