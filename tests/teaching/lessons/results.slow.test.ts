@@ -327,7 +327,7 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
     above(read('environment.in-time', { set: { agents: 10 }, at: 64_800 }), 75);
     const onTime = (agents: number, set = {}) => scale('environment.in-time', agents, { set });
     const busy = (agents: number) => scale('environment.busy', agents);
-    between(onTime(6), 15, 25);
+    between(onTime(6), 20, 30);
     above(busy(6), 98);
     below(onTime(8), 90);
     above(onTime(10), 90);

@@ -17,7 +17,7 @@ export const industries: BuiltInLesson = {
     steps: [
       {
         title: 'Healthcare: how many clinicians?',
-        text: 'Patients reach an emergency department at random, 17 an hour. Each agent is a clinician. Six cannot keep up, and see only about a fifth of the patients on time.',
+        text: 'Patients reach an emergency department at random, 17 an hour. Each agent is a clinician. Six cannot keep up, and see only about a quarter of the patients on time.',
         ...fromExample('healthcare', {
           changes: { agents: 6 },
           views,
