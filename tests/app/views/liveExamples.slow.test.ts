@@ -40,6 +40,7 @@ const WITHOUT_TRAVEL: Record<string, string> = {
   'majority-vote': 'A table of past votes.',
   'more-failures': 'Its votes are planks, over which the requests walk.',
   'large-gossip': 'Each line of the growing tree is a message that has arrived.',
+  incentives: 'Its messages would cross the balance.',
 };
 
 /** A session whose timer stands still, so that it spends no time on pauses and checkpoints. */
