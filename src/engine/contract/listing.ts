@@ -41,8 +41,8 @@ export interface Listing {
   tagline: string;
   /** Compare lists it beside the modules of its topic, unless it waits for a request, or does another job than they. */
   inCompare?: 'onRequest' | 'never';
-  /** For a fault or mitigation: the example on which its link opens, and the fault that a mitigation needs there. */
-  shownOn?: { example: string; fault?: string };
+  /** For a fault or mitigation: the example on which its link opens, and a fault or topology that it needs there. */
+  shownOn?: { example: string; fault?: string; topology?: string };
   /** Its row in Compare has these values in place of defaults that its advocates would not choose. */
   rowValues?: Readonly<Record<string, Value>>;
   /** A parameter that its row in Compare leaves at the default, and what the row says if others have another value. */

@@ -40,7 +40,7 @@ export const cascade = defineFault<typeof params, { initialLoads: Float64Array }
   listing: {
     topic: 'agentFaults',
     tagline: 'A crashed agent’s load overloads others',
-    shownOn: { example: 'more-failures' },
+    shownOn: { example: 'more-failures', topology: 'ring' },
   },
   words: 'Motter-Lai, cascade, domino, blackout, power grid, overload, chain reaction',
   source: 'Motter & Lai, Cascade-based attacks on complex networks, Physical Review E 66, 065102, 2002.',
