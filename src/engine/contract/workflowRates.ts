@@ -14,6 +14,9 @@ export const hasAccuracy = ({ nodes }: Workflow): boolean => Object.values(nodes
 
 export const hasCopies = ({ copies = 1 }: WorkflowNode): boolean => copies !== 1;
 
+export const hasSeparateTasks = (node: WorkflowNode): boolean =>
+  makesResult(node) && hasCopies(node) && (node.work ?? 'each') === 'each';
+
 /** A rate that is given for one model serves both. */
 export const rateOf = (rate: Rate, model: Model): number =>
   typeof rate === 'number' ? rate : (rate[model] ?? rate.cheap ?? rate.strong ?? Number.NaN);
@@ -33,6 +36,4 @@ function isChosen(node: WorkflowNode, strongFor: StrongFor): boolean {
 
 /** The first node whose copies divide or repeat one job, which one agent could therefore do alone. */
 export const findSharedJob = ({ nodes }: Workflow): WorkflowNode | undefined =>
-  Object.values(nodes).find(
-    (node) => makesResult(node) && hasCopies(node) && (node.work ?? 'each') !== 'each',
-  );
+  Object.values(nodes).find((node) => makesResult(node) && hasCopies(node) && !hasSeparateTasks(node));

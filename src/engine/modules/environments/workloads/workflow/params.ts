@@ -262,6 +262,35 @@ export const params = {
     step: 0.05,
     percent: true,
   }),
+  retry: choice({
+    label: 'Retries',
+    help: 'How work goes when a check has sent it back.',
+    words: 'rework, revision, self-correction, repair',
+    default: 'harder',
+    options: [
+      {
+        value: 'harder',
+        label: 'Mend less each time',
+        help: 'As recorded for real models: the second retry mends half as often as the first, and so on.',
+      },
+      {
+        value: 'fresh',
+        label: 'Fresh attempts',
+        help: 'A retry is as good as a first attempt at that task, and all copies share one difficulty.',
+      },
+    ],
+  }),
+  retrySuccess: number({
+    label: 'Retry success',
+    help: 'How often a first retry mends a wrong part, as a multiple of a first attempt’s accuracy. It applies to all roles.',
+    words: 'repair rate, fix rate, self-correction',
+    default: 0.5,
+    min: 0,
+    max: 3,
+    step: 0.01,
+    unit: '×',
+    when: { key: 'retry', is: ['harder'] },
+  }),
   periodSeconds: number({
     label: 'Time between runs',
     help: 'Runs start at multiples of this time, so that compared runs start together. They never overlap.',

@@ -3,19 +3,19 @@
  * any other passes it on. A result has a part for each of its maker's copies. A visit is one execution of a node.
  */
 import type { Check, Rate, Work } from '../../../../contract/workflow.ts';
-import { modelOf, rateOf } from '../../../../contract/workflowRates.ts';
-import { log } from '../../../../math/index.ts';
-import { successAt, tabulateDifficulty } from '../attempts/difficulty.ts';
+import { hasSeparateTasks, modelOf, rateOf } from '../../../../contract/workflowRates.ts';
+import { drawErrors, hasOwnTasks, OwnErrors } from './errors.ts';
 import { Luck } from './luck.ts';
 import type { Settings } from './params.ts';
 import type { Plan } from './plan.ts';
 
-const MAX_TABLES = 200;
-/** The start draws nothing else, so its stream gives the run's difficulty. */
-const DIFFICULTY_STREAM = 0;
-
 /** A run that is not right has either passed its checks, or was still rejected when it ended. */
 export type Outcome = 'right' | 'unnoticed' | 'rejected';
+
+export interface TaskCounts {
+  all: number;
+  right: number;
+}
 
 /** What a visit did. */
 export interface Verdict {
@@ -36,8 +36,10 @@ interface Result {
   maker: number | undefined;
   work: Work;
   parts: readonly Part[];
-  /** Its maker was given a wrong result. */
-  hasWrongInput: boolean;
+  /** Whether its maker was given a wrong result: one entry, or one for each of several separate tasks. */
+  wrongInputs: readonly boolean[];
+  /** The visits that have sent it back, and whose nodes it has not reached again. */
+  sentBackBy: readonly number[];
   /** The parts that a check has rejected. */
   rejected: readonly Part[];
   /** It has taken a branch for rejections, and no node has redone or judged it since. */
@@ -48,8 +50,9 @@ const createResult = (
   maker: Result['maker'],
   work: Work,
   parts: readonly Part[],
-  hasWrongInput: boolean,
-): Result => ({ maker, work, parts, hasWrongInput, rejected: [], isSentBack: false });
+  wrongInputs: Result['wrongInputs'],
+  sentBackBy: Result['sentBackBy'],
+): Result => ({ maker, work, parts, wrongInputs, sentBackBy, rejected: [], isSentBack: false });
 
 const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
 
@@ -57,47 +60,22 @@ const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
 const isWrong = ({ work, parts }: Result): boolean =>
   work === 'best' ? parts[0].isWrong : parts.some((part) => part.isWrong);
 
+const listWrongTasks = (result: Result): boolean[] =>
+  result.work === 'each' ? result.parts.map((part) => part.isWrong) : [isWrong(result)];
+
 /** Paths that carry the same parts keep them. Different results become one, which needs them all to be right. */
 function merge(results: readonly Result[]): Result {
   const [first] = results;
   if (results.length === 1) return first;
   const isSentBack = results.some((result) => result.isSentBack);
   const rejected = [...new Set(results.flatMap((result) => result.rejected))];
-  if (results.every(({ parts }) => parts === first.parts)) return { ...first, rejected, isSentBack };
+  const sentBackBy = [...new Set(results.flatMap((result) => result.sentBackBy))];
+  if (results.every(({ parts }) => parts === first.parts))
+    return { ...first, rejected, isSentBack, sentBackBy };
   const parts = [createPart(results.some(isWrong))];
-  const hasWrongInput = results.some((result) => result.hasWrongInput);
-  const merged = createResult(undefined, 'each', parts, hasWrongInput);
+  const hasWrongInput = results.some(({ wrongInputs }) => wrongInputs.includes(true));
+  const merged = createResult(undefined, 'each', parts, [hasWrongInput], sentBackBy);
   return { ...merged, rejected: rejected.length > 0 ? parts : [], isSentBack };
-}
-
-/** By accuracy: the table for the correlation that it last had. */
-const tables = new Map<number, { correlation: number; table: Float64Array }>();
-
-/** The accuracy on the task that is easier than a share `rank` of all tasks. */
-function accuracyAt(accuracy: number, correlation: number, rank: number): number {
-  if (correlation === 0 || accuracy === 0 || accuracy === 1) return accuracy;
-  const model = { accuracy, correlation, sameError: 0, noAnswer: 0 };
-  let known = tables.get(accuracy);
-  if (known?.correlation !== correlation) {
-    if (tables.size > MAX_TABLES) tables.clear();
-    known = { correlation, table: tabulateDifficulty(model) };
-    tables.set(accuracy, known);
-  }
-  return successAt(model, known.table, rank);
-}
-
-/**
- * Draws which of `count` parts have an error, if `whole` parts together have none with probability `pNone`. Errors fall
- * along the job as a Poisson process, so each part is independently free of them with probability pNone^(1/whole).
- * Unlike a coin for each part, this gives a run the same errors at every width, and so keeps a level curve level.
- */
-function drawErrors(luck: Luck, stream: number, pNone: number, count: number, whole: number): boolean[] {
-  const hasError = Array<boolean>(count).fill(pNone === 0);
-  if (pNone === 0 || pNone === 1) return hasError;
-  const meanGap = whole / -log(pNone);
-  for (let at = luck.exponential(stream, meanGap); at < count; at += luck.exponential(stream, meanGap))
-    hasError[Math.floor(at)] = true;
-  return hasError;
 }
 
 /** It has random streams of its own, so a run's times and branches are drawn as they are without rates. */
@@ -106,19 +84,22 @@ export class Results {
   private readonly settings: Settings;
   /** Two streams for each node, so that compared designs have the same luck. */
   private readonly luck: Luck;
-  /** The run's difficulty. */
-  private readonly rank: number;
+  private readonly errors: OwnErrors;
   /** By visit. The first is the start's. */
-  private readonly results: Result[] = [createResult(undefined, 'each', [createPart(false)], false)];
+  private readonly results: Result[] = [createResult(undefined, 'each', [createPart(false)], [false], [])];
+  /** By visit: its node. */
+  private readonly visited: number[] = [0];
   /** By node. */
   private readonly latest: (Result | undefined)[] = [];
   private hasRunOutOfRetries = false;
+  /** The latest result of a node whose copies each have a task. */
+  private tasks: readonly Part[] = [];
 
   constructor(plan: Plan, settings: Settings, seed: number, serial: number) {
     this.plan = plan;
     this.settings = settings;
     this.luck = new Luck(seed, serial, 2 * plan.nodes.length);
-    this.rank = this.luck.uniform(DIFFICULTY_STREAM);
+    this.errors = new OwnErrors(this.luck, settings);
   }
 
   /** Draws the result of the next visit, to which the visits `sources` have led. */
@@ -140,6 +121,7 @@ export class Results {
 
   private record(node: number, result: Result): void {
     this.results.push(result);
+    this.visited.push(node);
     this.latest[node] = result;
   }
 
@@ -148,30 +130,38 @@ export class Results {
   }
 
   private make(node: number, accuracy: Rate, input: Result, copies: number): Verdict {
-    const { work = 'each' } = this.plan.nodes[node].written;
+    const { written } = this.plan.nodes[node];
+    const { work = 'each' } = written;
     // Rework starts from the node's earlier input, and not from the rejected result.
-    const hasWrongInput = input.isSentBack ? (this.latest[node] ?? input).hasWrongInput : isWrong(input);
+    const wrongInputs = input.isSentBack ? (this.latest[node] ?? input).wrongInputs : listWrongTasks(input);
+    const hasWrongInput = wrongInputs.includes(true);
+    const isPaired = hasOwnTasks(work, copies, this.settings) && wrongInputs.length === copies;
     const keepsParts = input.isSentBack && input.maker === node && (work === 'each' || work === 'total');
-    const p = accuracyAt(this.rateAt(node, accuracy), this.settings.correlation, this.rank);
-    const errors = drawErrors(
-      this.luck,
-      2 * node,
-      p,
-      keepsParts ? input.rejected.length : copies,
-      work === 'total' ? copies : 1,
-    );
+    const running: number[] = [];
+    for (let copy = 0; copy < copies; copy++)
+      if (!keepsParts || input.rejected.includes(input.parts[copy])) running.push(copy);
+    const lastVisit = this.visited.lastIndexOf(node);
+    const isRetry = input.sentBackBy.some((sender) => sender > lastVisit);
+    const errors = this.errors.draw({
+      node,
+      accuracy: this.rateAt(node, accuracy),
+      work,
+      copies,
+      running,
+      isRetry,
+    });
     const made = new Map<number, boolean>();
-    let parts: Part[] = [];
-    for (let copy = 0; copy < copies; copy++) {
-      const isKept = keepsParts && !input.rejected.includes(input.parts[copy]);
-      parts.push(isKept ? input.parts[copy] : createPart(hasWrongInput || errors[made.size]));
-      if (!isKept) made.set(copy, parts[copy].isWrong);
+    let parts = keepsParts ? input.parts.slice() : [];
+    for (const copy of running) {
+      parts[copy] = createPart((isPaired ? wrongInputs[copy] : hasWrongInput) || errors[made.size]);
+      made.set(copy, parts[copy].isWrong);
     }
+    if (hasSeparateTasks(written)) this.tasks = parts;
     if (work === 'vote') {
       const lead = copies - 2 * parts.filter((part) => part.isWrong).length;
       parts = [createPart(lead < 0 || (lead === 0 && this.luck.uniform(2 * node + 1) < 0.5))];
     }
-    this.record(node, createResult(node, work, parts, hasWrongInput));
+    this.record(node, createResult(node, work, parts, wrongInputs, input.sentBackBy));
     return { made };
   }
 
@@ -191,7 +181,13 @@ export class Results {
       else if (!rejected.includes(part)) rejected.push(part);
     }
     const chosen = work === 'best' && parts.find((part) => !rejected.includes(part));
-    const judged = createResult(input.maker, work, chosen ? [chosen] : parts, input.hasWrongInput);
+    const judged = createResult(
+      input.maker,
+      work,
+      chosen ? [chosen] : parts,
+      input.wrongInputs,
+      input.sentBackBy,
+    );
     if (!chosen) judged.rejected = rejected;
     this.record(node, judged);
     return { rejects: judged.rejected.length };
@@ -200,10 +196,21 @@ export class Results {
   /** Whether a visit takes its branch for rejections. Once that is used up, the run goes on with what it has. */
   sendsBack(visit: number, hasRetry: boolean): boolean {
     const result = this.results[visit];
-    if (result.rejected.length === 0 || result.isSentBack) return false;
-    this.results[visit] = hasRetry ? { ...result, isSentBack: true } : { ...result, rejected: [] };
+    if (result.isSentBack) return false;
+    const sentBackBy = result.sentBackBy.filter((sender) => this.visited[sender] !== this.visited[visit]);
+    const isRejected = result.rejected.length > 0;
+    this.results[visit] =
+      isRejected && hasRetry
+        ? { ...result, isSentBack: true, sentBackBy: [...sentBackBy, visit] }
+        : { ...result, rejected: [], sentBackBy };
+    if (!isRejected) return false;
     this.hasRunOutOfRetries ||= !hasRetry;
     return hasRetry;
+  }
+
+  /** Of the separate tasks, as the last node that had them left them. */
+  countTasks(): TaskCounts {
+    return { all: this.tasks.length, right: this.tasks.filter((part) => !part.isWrong).length };
   }
 
   /** A run that ends on a branch for rejections has given up. */

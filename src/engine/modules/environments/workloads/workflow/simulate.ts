@@ -4,7 +4,7 @@ import { Chance } from '../../../../math/chance.ts';
 import type { Settings } from './params.ts';
 import { checkSize, type Plan } from './plan.ts';
 import { type Execution, execute } from './provider.ts';
-import { type Outcome, Results } from './results.ts';
+import { type Outcome, Results, type TaskCounts } from './results.ts';
 import { BACKOFF_STREAM, STREAMS, type Unrolled, unroll } from './unroll.ts';
 
 /** Prices are in dollars per million tokens. */
@@ -18,6 +18,8 @@ export interface Run extends Unrolled, Execution {
   hasFailed: boolean;
   /** Absent if no node has an accuracy, or if a call failed the run. */
   outcome?: Outcome;
+  /** Absent in a workflow without rates. None is right in a run that a call failed. */
+  tasks?: TaskCounts;
 }
 
 /** The result depends on nothing but the arguments. Throws a RangeError if the run could be too large. */
@@ -64,5 +66,6 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
     hasFailed,
   };
   if (results && !hasFailed && hasAccuracy(plan.workflow)) run.outcome = results.outcome(visits);
+  if (results) run.tasks = { ...results.countTasks(), ...(hasFailed && { right: 0 }) };
   return run;
 }

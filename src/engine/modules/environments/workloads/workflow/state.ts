@@ -2,7 +2,7 @@ import type { Histogram } from '../requests/percentiles.ts';
 import type { TimeParts } from './criticalPath.ts';
 import type { FinishTimes } from './finishTimes.ts';
 import type { Plan } from './plan.ts';
-import type { Outcome } from './results.ts';
+import type { Outcome, TaskCounts } from './results.ts';
 import type { Run } from './simulate.ts';
 
 /** Sums over the runs that have ended. The times leave out those that failed, which end early. */
@@ -18,6 +18,8 @@ export interface Totals {
   rejections: number;
   /** Absent if no node has an accuracy. */
   outcomes?: Record<Outcome, number>;
+  /** Absent unless the copies of some node have separate tasks. */
+  tasks?: TaskCounts;
 }
 
 export interface WorkflowState extends Totals {

@@ -10,9 +10,11 @@ const backTo = (target: string, onward = 'end', atMost = 2): Branch[] => [
   { to: [onward] },
 ];
 
-/** Four standard errors of independent runs. */
+/** With fresh retries, within four standard errors of independent runs. */
 function expectSuccess(workflow: Workflow, settings: Partial<Settings>, percent: number): void {
-  const right = simulate(workflow, settings, RUNS).filter(({ outcome }) => outcome === 'right');
+  const right = simulate(workflow, { retry: 'fresh', ...settings }, RUNS).filter(
+    ({ outcome }) => outcome === 'right',
+  );
   const margin = 4 * Math.sqrt((percent * (100 - percent)) / RUNS);
   expect(Math.abs((100 * right.length) / RUNS - percent)).toBeLessThan(margin);
 }
