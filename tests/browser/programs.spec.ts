@@ -102,7 +102,7 @@ test('the Paxos exercise is solved from its counterexample', { tag: '@all' }, as
   await expect(lab.button('Add files')).toBeVisible();
   await page.locator('input[type=file]').setInputFiles(await download.path());
   const row = page.getByRole('row').filter({ hasText: 'Student 1' });
-  await expect(row).toContainText('Not verified');
+  await expect(row).toContainText('Still to be graded');
   await expect(lab.button('Verify 1 solution')).toBeVisible();
   const [gradebook] = await Promise.all([
     page.waitForEvent('download', { timeout: 60_000 }),

@@ -12,8 +12,7 @@ import {
 import { EarlierAnswers } from './EarlierAnswers.tsx';
 import { useCaseChoice } from './mystery/useCaseChoice.tsx';
 import type { ShownCase } from './mystery/useShownCase.ts';
-import { draftForEditing } from './store/drafts.ts';
-import { handOut } from './store/handedOut.ts';
+import { draftForEditing, handOut } from './store/drafts.ts';
 import type { Learner } from './useLearner.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { siteUrl } from '../common/siteUrl.ts';

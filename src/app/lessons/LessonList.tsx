@@ -7,14 +7,13 @@ import { type BuiltInLesson, notesLabel } from '../../teaching/lessons/lesson.ts
 import { listedLessons } from '../../teaching/lessons/library/index.ts';
 import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../teaching/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
-import { createDraft, emptyLesson, lessonWork, listDrafts } from './store/drafts.ts';
+import { createDraft, emptyLesson, lessonWork, listDrafts, titleOfDraft } from './store/drafts.ts';
 import { packLessonFile } from './store/openLesson.ts';
 import { findPlace } from './store/progress.ts';
 import { currentProgress, progressWork } from './store/storedProgress.ts';
 import { useProgress } from './useLearner.ts';
 import { openOwnFiles } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
-import { findItem } from '../common/store/work/items.ts';
 import { formatCount } from '../common/format.ts';
 import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
@@ -71,14 +70,14 @@ function OwnLessons(): ReactNode {
       {drafts.map(([id, { lesson }]) => (
         <li key={id} className="lesson-card">
           <h2>
-            <a href={`#${editorLink(id)}`}>{findItem('lesson', id)?.name || lesson.title || 'Untitled'}</a>
+            <a href={`#${editorLink(id)}`}>{titleOfDraft(id)}</a>
           </h2>
           <p className="lesson-card-footer muted">
             Your draft · {formatCount(lesson.steps.length, 'step')}
             <button
               type="button"
               className="icon-button"
-              aria-label={`Delete ${lesson.title}`}
+              aria-label={`Delete ${titleOfDraft(id)}`}
               onClick={() => lessonWork.remove(id)}
             >
               <Trash2 />

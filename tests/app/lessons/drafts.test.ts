@@ -12,6 +12,7 @@ const { findItem } = await import('../../../src/app/common/store/work/items.ts')
 const { buildRoster } = await import('../../../src/app/lessons/results/store/roster.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
 const versions = await import('../../../src/app/lessons/store/handedOut.ts');
+const { deleteStep } = await import('../../../src/app/lessons/store/deletedSteps.ts');
 const { identifyLesson, lessonIdOf } = await import('../../../src/app/lessons/store/identity.ts');
 const { inheritProgress } = await import('../../../src/app/lessons/store/former/inheritProgress.ts');
 const { formerProgressKey } = await import('../../../src/app/lessons/store/former/upgrade.ts');
@@ -33,7 +34,7 @@ beforeEach(() => noticeStore.setState({ notices: [] }));
 describe('a draft', () => {
   it('gets every deleted step back in its place', () => {
     const id = drafts.createDraft(lesson);
-    for (const index of [1, 1]) drafts.deleteStep(id, draftOf(id).lesson, index);
+    for (const index of [1, 1]) deleteStep(id, draftOf(id).lesson, index);
     expect(titlesOf(id)).toEqual(['A']);
     takeNoticeAction();
     takeNoticeAction();
@@ -52,7 +53,7 @@ describe('a draft', () => {
       ['B', 'C'],
     ]);
     expect(draftOf(copy)).toMatchObject({ lesson: { id }, handedOut: [{ id }] });
-    expect(findItem('lesson', copy)?.name).toBe('Edited twice (from other.json)');
+    expect(drafts.titleOfDraft(copy)).toBe('Edited twice (from other.json)');
     for (const one of [id, copy])
       expect(drafts.draftForEditing(packLesson(draftOf(one).lesson), draftOf(one).lesson)).toBe(one);
   });
@@ -76,20 +77,20 @@ describe('a draft', () => {
       return versions.findUnsettledQuestion(draftOf(id), step) !== undefined;
     }
     expect(isAskedAfter({ prompt: 'Wich one?' })).toBe(false);
-    versions.handOut(draftOf(id).lesson);
+    drafts.handOut(draftOf(id).lesson);
     expect([{ answer: 0 }, { prompt: 'Which?' }].map(isAskedAfter)).toEqual([false, true]);
-    versions.settleQuestion(id, 0, true);
+    drafts.settleQuestion(id, 0, true);
     expect([{ answer: 1 }, { options: ['Later', 'Sooner'] }].map(isAskedAfter)).toEqual([false, true]);
   });
 
   it('follows an option through the rewordings that its author has declared', () => {
     const id = drafts.createDraft(lesson);
     function reword(options: string[], reworded: Record<string, string | null>) {
-      versions.handOut(draftOf(id).lesson);
+      drafts.handOut(draftOf(id).lesson);
       const { lesson: own } = draftOf(id);
       const step = { ...own.steps[0], prediction: { ...own.steps[0].prediction!, options } };
       drafts.saveDraft(id, { ...own, steps: [step] });
-      versions.settleQuestion(id, 0, true, reworded);
+      drafts.settleQuestion(id, 0, true, reworded);
       const settled = draftOf(id).lesson.steps[0];
       expect(versions.findUnsettledQuestion(draftOf(id), settled)).toBeUndefined();
       return [0, 1].map((answer) => findAnswer({ ...prediction, answer }, settled.prediction!));

@@ -21,7 +21,6 @@ const results = await import('../../../src/app/lessons/results/store/classResult
 const { toGradebook } = await import('../../../src/app/lessons/results/store/grades.ts');
 const { verifySolution } = await import('../../../src/app/lessons/results/store/verify.ts');
 const drafts = await import('../../../src/app/lessons/store/drafts.ts');
-const versions = await import('../../../src/app/lessons/store/handedOut.ts');
 const learner = await import('../../../src/app/lessons/store/learner.ts');
 const { openLesson, packLessonFile } = await import('../../../src/app/lessons/store/openLesson.ts');
 const { findPlace, SKIPPED } = await import('../../../src/app/lessons/store/progress.ts');
@@ -90,7 +89,7 @@ class Lecturer {
   }
 
   share(): void {
-    versions.handOut(this.lesson);
+    drafts.handOut(this.lesson);
     this.handedOut.push(this.lesson);
     for (const step of this.lesson.steps)
       this.keys.set(questionOf(step), optionOf(step, step.prediction?.answer));
@@ -107,12 +106,12 @@ class Lecturer {
       save({ steps: lesson.steps.with(index, { ...step, prediction: { ...step.prediction!, ...change } }) });
     function reword(id: string, prompt: string, isSame: boolean): void {
       ask({ prompt });
-      versions.settleQuestion(id, index, isSame);
+      drafts.settleQuestion(id, index, isSame);
     }
     function moveOptions(id: string): void {
       const { options, answer } = step.prediction!;
       ask({ options: [...options.slice(1), options[0]], answer: (answer + 2) % 3 });
-      versions.settleQuestion(id, index, true);
+      drafts.settleQuestion(id, index, true);
     }
     const taskEdits = step.mystery
       ? [() => save({ steps: lesson.steps.with(index, { ...step, mystery: pick(chance, mysteryIds) }) })]

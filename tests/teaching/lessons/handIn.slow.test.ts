@@ -235,7 +235,9 @@ describe('verifying', () => {
   });
 
   it('counts a claim as solved only once it is verified', () => {
-    expect(gradeTask(studentOf(resultOf('A', checked(true))).marks[1], new Map()).label).toBe('Not verified');
+    expect(gradeTask(studentOf(resultOf('A', checked(true))).marks[1], new Map()).label).toBe(
+      'Still to be graded',
+    );
   });
 });
 

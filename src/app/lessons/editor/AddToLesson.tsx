@@ -13,6 +13,7 @@ import {
   listDrafts,
   saveDraft,
   selectedSteps,
+  titleOfDraft,
 } from '../store/drafts.ts';
 import { newStep } from '../store/newParts.ts';
 import type { Catalog } from '../../../document/parameters.ts';
@@ -106,9 +107,9 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
     <form className="share-form" onSubmit={add}>
       {drafts.size > 0 && (
         <SelectField label="Lesson" value={draftId} onChange={chooseDraft}>
-          {[...drafts].map(([id, { title }]) => (
+          {[...drafts.keys()].map((id) => (
             <option key={id} value={id}>
-              {title}
+              {titleOfDraft(id)}
             </option>
           ))}
           <option value="">New lesson…</option>

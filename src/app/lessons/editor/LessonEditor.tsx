@@ -3,15 +3,18 @@ import { useStore } from 'zustand';
 import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
+import { forgetDeletedSteps } from '../store/deletedSteps.ts';
 import {
-  forgetDeletedSteps,
+  handOut,
   lessonWork,
   readDraft,
   saveDraft,
   selectDraft,
   selectedSteps,
+  settleQuestion,
+  titleOfDraft,
 } from '../store/drafts.ts';
-import { findUnsettledQuestion, handOut, settleQuestion } from '../store/handedOut.ts';
+import { findUnsettledQuestion } from '../store/handedOut.ts';
 import { withoutUsualControls } from '../store/newParts.ts';
 import { publishDraft } from '../store/openLesson.ts';
 import { dismissNotice } from '../../common/store/notices.ts';
@@ -128,7 +131,7 @@ export function LessonEditor({ id }: { id: string }): ReactNode {
     <div className="lesson-page lesson-editor">
       <div className="lesson-page-heading">
         <div>
-          <PageHeading>{lesson.title || 'Untitled'}</PageHeading>
+          <PageHeading>{titleOfDraft(id)}</PageHeading>
           {isUnstored ? (
             <p className="share-warning">
               This browser cannot store the draft. Press Save file before you close the page.

@@ -8,8 +8,9 @@ import { showError } from '../../common/store/errors.ts';
 import { presentingStore, startPresenting } from '../../common/store/presentation.ts';
 import { usePageTitle } from '../../common/usePageTitle.ts';
 import { SameQuestion } from '../editor/SameQuestion.tsx';
-import { lessonWork, listDrafts } from '../store/drafts.ts';
-import { listDoubtfulKeys, settleQuestion } from '../store/handedOut.ts';
+import { lessonWork, listDrafts, settleQuestion } from '../store/drafts.ts';
+import { listDoubtfulKeys } from '../store/handedOut.ts';
+import { KeyChoice } from './KeyChoice.tsx';
 import { MysteryResults } from './MysteryResults.tsx';
 import { StepResults } from './StepResults.tsx';
 import {
@@ -108,13 +109,15 @@ function Actions({ areMarksKnown }: { areMarksKnown: boolean }): ReactNode {
 
 /** A class's result files. A presentation shows no names. */
 export function ResultsPage(): ReactNode {
-  const { files, gradedWith, roster, unread, verifications } = useStore(classStore);
+  const { files, gradedWith, roster, rivals, decidingKey, unread, verifications } = useStore(classStore);
   const drafts = useStore(lessonWork.store);
   const showsNames = !useStore(presentingStore);
-  const { lesson, students } = roster;
+  const { students } = roster;
+  const isUndecided = rivals.length > 0 && decidingKey === undefined;
+  const lesson = isUndecided ? undefined : roster.lesson;
   const problems = [...unread, ...roster.problems];
   const doubts = listDrafts(drafts)
-    .filter(([, draft]) => draft.lesson.id === lesson?.id)
+    .filter(([id]) => id === decidingKey)
     .flatMap(([id, draft]) => listDoubtfulKeys(draft).map((doubt) => ({ id, ...doubt })));
   const isStale = files.length > 0 && gradedWith !== drafts;
   useEffect(() => {
@@ -126,14 +129,14 @@ export function ResultsPage(): ReactNode {
       {lesson && <HeaderAction label="Present" onSelect={startPresenting} />}
       <div className="lesson-page-heading">
         <div>
-          <h1>{lesson?.title ?? 'Results'}</h1>
+          <h1>{roster.lesson?.title ?? 'Results'}</h1>
           <p className="muted">
-            {lesson
-              ? `First answers and attempts of ${formatCount(students.length, 'student')}.`
-              : 'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded or stored.'}
+            {lesson && `First answers and attempts of ${formatCount(students.length, 'student')}.`}
+            {!roster.lesson &&
+              'Drop your students’ result files here, or a zip archive of them. Nothing is uploaded or stored.'}
           </p>
         </div>
-        {showsNames && <Actions areMarksKnown={!isStale && doubts.length === 0} />}
+        {showsNames && <Actions areMarksKnown={!isStale && !isUndecided && doubts.length === 0} />}
       </div>
       {showsNames && problems.length > 0 && (
         <ul className="lesson-error results-problems" aria-label="Files with problems">
@@ -144,6 +147,7 @@ export function ResultsPage(): ReactNode {
           ))}
         </ul>
       )}
+      {showsNames && <KeyChoice />}
       {showsNames &&
         doubts.map(({ id, index, ...questions }) => (
           <SameQuestion

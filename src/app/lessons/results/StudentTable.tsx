@@ -8,6 +8,7 @@ import {
   describeAnswer,
   describeDiagnosis,
   gradeTask,
+  PENDING,
   scoreOf,
   type Verifications,
 } from './store/grades.ts';
@@ -101,7 +102,7 @@ export function StudentTable({ lesson, students, verifications }: StudentTablePr
                   </td>
                 )}
                 {hasPredictions && <td>{`${correct} of ${predictions}`}</td>}
-                {hasTasks && <td>{isPending ? 'To be verified' : `${solved} of ${tasks}`}</td>}
+                {hasTasks && <td>{isPending ? PENDING : `${solved} of ${tasks}`}</td>}
                 {hasMysteries && <td>{`${found} of ${mysteries}`}</td>}
                 {graded.map(([index, step]) => (
                   <StepCell key={index} {...{ step, verifications }} mark={marks[index]} />

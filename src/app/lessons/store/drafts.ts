@@ -2,16 +2,17 @@
 import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { sortedJson } from '../../../document/links/sortedJson.ts';
-import type { Lesson, Step } from '../../../teaching/lessons/lesson.ts';
+import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
 import { editorLink, encodeLessonFile, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
-import { dismissNotice, showNotice } from '../../common/store/notices.ts';
+import { showNotice } from '../../common/store/notices.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { findItem, newWorkId, writeItem } from '../../common/store/work/items.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
 import { upgradeDraft } from './former/upgrade.ts';
-import { withFrozenIds } from './identity.ts';
+import { type Draft, isSameVersion, listGradedVersions, withHandedOut } from './handedOut.ts';
+import { hashWording, withFrozenIds } from './identity.ts';
 
 /** A draft may be incomplete. It is validated when it is played, saved or shared. */
 interface StoredDraft extends Lesson {
@@ -19,17 +20,15 @@ interface StoredDraft extends Lesson {
   sameQuestions?: readonly string[];
 }
 
-export interface Draft {
-  lesson: Lesson;
-  /** The versions that students may have, newest first. */
-  handedOut: readonly Lesson[];
-  /** The hashes of the new wordings that the author has declared to be the same questions, since the last of those. */
-  sameQuestions: readonly string[];
-}
-
 export function readDraft(id: string, { handedOut = [], sameQuestions = [], ...lesson }: StoredDraft): Draft {
   return { lesson, handedOut, sameQuestions, ...(lesson.id === undefined && upgradeDraft(id, lesson)) };
 }
+
+const isComplete = (lesson: Lesson): Promise<boolean> =>
+  callEditor((editor) => editor.loadLessonFile(new File([encodeLessonFile(lesson)], 'lesson.json'))).then(
+    () => true,
+    () => false,
+  );
 
 export const lessonWork = openCollection<StoredDraft>('lesson', {
   isValid: ({ title, steps }) => typeof title === 'string' && Array.isArray(steps) && steps.every(isObject),
@@ -37,12 +36,10 @@ export const lessonWork = openCollection<StoredDraft>('lesson', {
   linkOf: editorLink,
   async toFile(stored, id) {
     const { lesson } = readDraft(id, stored);
-    const file = { extension: '.lesson.json', text: encodeLessonFile(lesson) };
     // The file of an unfinished lesson would be refused when it is opened.
-    return callEditor((editor) => editor.loadLessonFile(new File([file.text], 'lesson.json'))).then(
-      () => file,
-      () => undefined,
-    );
+    if (!(await isComplete(lesson))) return undefined;
+    handOutDraft(id);
+    return { extension: '.lesson.json', text: encodeLessonFile(lesson) };
   },
 });
 
@@ -60,6 +57,10 @@ export function findDraft(id: string): Draft | undefined {
   return stored && readDraft(id, stored);
 }
 
+/** A draft's title in any list. It tells namesakes apart, by the file that one came from or by a number. */
+export const titleOfDraft = (id: string): string =>
+  lessonWork.list().find(({ item }) => item.id === id)?.title ?? '';
+
 let lastEditedId = '';
 
 /** The index of the step at which the editor opens each draft: the one that was last selected or added. */
@@ -75,8 +76,13 @@ export function selectDraft(id: string): void {
 }
 
 // `models` is the revision of the simulation's models.
-export const writeDraft = (id: string, { lesson, ...history }: Draft): void =>
-  lessonWork.save(id, { models: MODEL_REVISION, ...lesson, ...history });
+const toStored = ({ lesson, ...history }: Draft): StoredDraft & { models: number } => ({
+  models: MODEL_REVISION,
+  ...lesson,
+  ...history,
+});
+
+const writeDraft = (id: string, draft: Draft): void => lessonWork.save(id, toStored(draft));
 
 /** Gives an id to each step and question that is new, or is a copy of an earlier step. */
 function withNewIds(steps: readonly Step[]): Step[] {
@@ -89,12 +95,59 @@ function withNewIds(steps: readonly Step[]): Step[] {
 
 export function saveDraft(id: string, lesson: Lesson): void {
   selectDraft(id);
-  // Of several drafts of one lesson, the one that was changed last is graded.
+  // An edit is a later version than any other draft of its lesson has handed out.
   const siblings = [...lessonWork.store.getState().values()].filter((other) => other.id === lesson.id);
   const revision = Math.max(...[lesson, ...siblings].map((one) => one.revision ?? 0)) + 1;
   const revised = { ...lesson, id: lesson.id ?? id, revision };
   const { handedOut = [], sameQuestions = [] } = findDraft(id) ?? {};
   writeDraft(id, { lesson: { ...revised, steps: withNewIds(lesson.steps) }, handedOut, sameQuestions });
+}
+
+/**
+ * Records a version that leaves this browser, so that it can be graded whatever is edited later. Without `draftId`,
+ * every draft of its lesson keeps it.
+ */
+export function handOut(lesson: Lesson, draftId?: string): void {
+  for (const [id, draft] of listDrafts()) {
+    const item = findItem('lesson', id);
+    const isOwn = draftId === undefined ? draft.lesson.id === lesson.id : id === draftId;
+    if (!item || !isOwn || draft.handedOut.some((version) => isSameVersion(version, lesson))) continue;
+    // This is no edit, so the item keeps the time of its last one.
+    void writeItem({ ...item, body: toStored(withHandedOut(draft, lesson)) });
+  }
+}
+
+/** Records a draft as it stands. A changed question on which the author has yet to decide stays open. */
+function handOutDraft(id: string): void {
+  const draft = findDraft(id);
+  if (draft) handOut(listGradedVersions(draft)[0], id);
+}
+
+/** Records each draft that students could take, before all of Your work leaves the browser. */
+export async function handOutAll(): Promise<void> {
+  for (const [id, { lesson }] of listDrafts()) if (await isComplete(lesson)) handOutDraft(id);
+}
+
+/** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
+export function settleQuestion(
+  id: string,
+  index: number,
+  isSame: boolean,
+  reworded?: Prediction['reworded'],
+): void {
+  const draft = findDraft(id);
+  const prediction = draft?.lesson.steps[index].prediction;
+  if (!draft || !prediction) return;
+  const { lesson, sameQuestions } = draft;
+  const all = { ...prediction.reworded, ...reworded };
+  const settled = isSame
+    ? { ...prediction, reworded: Object.keys(all).length > 0 ? all : undefined }
+    : { ...prediction, id: undefined, reworded: undefined };
+  if (isSame) writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, hashWording(prediction)] });
+  saveDraft(id, {
+    ...lesson,
+    steps: lesson.steps.with(index, { ...lesson.steps[index], prediction: settled }),
+  });
 }
 
 /** Makes a new lesson with this content, and returns its draft's id. */
@@ -138,7 +191,7 @@ export function keepLesson(lesson: Lesson, fileName: string, written: object = l
   const id = newWorkId();
   continueLesson(id, lesson);
   const item = findItem('lesson', id);
-  if (item && siblings.length > 0) void writeItem({ ...item, name: `${lesson.title} (from ${fileName})` });
+  if (item && siblings.length > 0) void writeItem({ ...item, from: fileName });
   return id;
 }
 
@@ -169,37 +222,4 @@ export function draftForEditing(address: string, lesson: Lesson): string {
       action: { label: 'Correct the original instead', run: () => continueLesson(id, lesson) },
     });
   return id;
-}
-
-/** The steps that Undo can bring back, the latest last. They last until their notice or the editor is closed. */
-let deletedSteps: { draftId: string; index: number; step: Step }[] = [];
-
-export function forgetDeletedSteps(): void {
-  deletedSteps = [];
-  dismissNotice('deleted-step');
-}
-
-function offerUndo(): void {
-  const deleted = deletedSteps.at(-1);
-  if (!deleted) return;
-  const { draftId, index, step } = deleted;
-  function restore(): void {
-    deletedSteps.pop();
-    const lesson = findDraft(draftId)?.lesson;
-    if (lesson) saveDraft(draftId, { ...lesson, steps: lesson.steps.toSpliced(index, 0, step) });
-    offerUndo();
-  }
-  const others = deletedSteps.length > 1 ? ` and ${deletedSteps.length - 1} more` : '';
-  showNotice({
-    id: 'deleted-step',
-    text: `Deleted “${step.title}”${others}.`,
-    action: { label: 'Undo', run: restore },
-    onDismiss: forgetDeletedSteps,
-  });
-}
-
-export function deleteStep(id: string, lesson: Lesson, index: number): void {
-  saveDraft(id, { ...lesson, steps: lesson.steps.toSpliced(index, 1) });
-  deletedSteps.push({ draftId: id, index, step: lesson.steps[index] });
-  offerUndo();
 }

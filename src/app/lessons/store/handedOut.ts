@@ -2,27 +2,32 @@
 import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
-import { type Draft, findDraft, listDrafts, saveDraft, writeDraft } from './drafts.ts';
 import { hashWording, identifyLesson } from './identity.ts';
 import { findAnswer } from './options.ts';
+
+export interface Draft {
+  lesson: Lesson;
+  /** The versions that students may have, newest first. */
+  handedOut: readonly Lesson[];
+  /** The hashes of the new wordings that the author has declared to be the same questions, since the last of those. */
+  sameQuestions: readonly string[];
+}
 
 function gradedContentOf(lesson: Lesson): string {
   const { title, tasks, runs } = identifyLesson(lesson);
   return JSON.stringify([title, tasks, runs, lesson.steps.map(({ id, prediction }) => [id, prediction?.id])]);
 }
 
-/** Keeps a version that leaves this browser with its drafts, so that it can be graded whatever is edited later. */
-export function handOut(lesson: Lesson): void {
+/** Whether two lessons are one revision, as far as grading can tell. */
+export const isSameVersion = (a: Lesson, b: Lesson): boolean =>
+  a.revision === b.revision && gradedContentOf(a) === gradedContentOf(b);
+
+/** A draft that keeps `lesson` among its versions, in the place of any that is graded alike. */
+export function withHandedOut(draft: Draft, lesson: Lesson): Draft {
   const content = gradedContentOf(lesson);
-  for (const [id, draft] of listDrafts()) {
-    if (draft.lesson.id !== lesson.id) continue;
-    const others = draft.handedOut.filter((version) => gradedContentOf(version) !== content);
-    const handedOut = sort(
-      [{ models: MODEL_REVISION, ...lesson }, ...others],
-      ({ revision = 0 }) => -revision,
-    );
-    writeDraft(id, { ...draft, handedOut, sameQuestions: [] });
-  }
+  const others = draft.handedOut.filter((version) => gradedContentOf(version) !== content);
+  const handedOut = sort([{ models: MODEL_REVISION, ...lesson }, ...others], ({ revision = 0 }) => -revision);
+  return { ...draft, handedOut, sameQuestions: [] };
 }
 
 /** A step's question as students have it, if it has changed and the author has yet to say whether it is the same. */
@@ -48,28 +53,6 @@ export const listDoubtfulKeys = (
     const isDoubtful = earlier && prediction && findAnswer(prediction, earlier) !== earlier.answer;
     return isDoubtful ? { index, earlier, prediction } : [];
   });
-
-/** Answers to the same question stay. Any other gets a new id, so that students may answer it afresh. */
-export function settleQuestion(
-  id: string,
-  index: number,
-  isSame: boolean,
-  reworded?: Prediction['reworded'],
-): void {
-  const draft = findDraft(id);
-  const prediction = draft?.lesson.steps[index].prediction;
-  if (!draft || !prediction) return;
-  const { lesson, sameQuestions } = draft;
-  const all = { ...prediction.reworded, ...reworded };
-  const settled = isSame
-    ? { ...prediction, reworded: Object.keys(all).length > 0 ? all : undefined }
-    : { ...prediction, id: undefined, reworded: undefined };
-  if (isSame) writeDraft(id, { ...draft, sameQuestions: [...sameQuestions, hashWording(prediction)] });
-  saveDraft(id, {
-    ...lesson,
-    steps: lesson.steps.with(index, { ...lesson.steps[index], prediction: settled }),
-  });
-}
 
 /** A draft's versions for grading, newest first. An unsettled question counts as students have it. */
 export function listGradedVersions(draft: Draft): Lesson[] {

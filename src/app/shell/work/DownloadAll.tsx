@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react';
 import { useStore } from 'zustand';
-import { itemStore } from '../../common/store/work/items.ts';
+import { itemStore, keyOf } from '../../common/store/work/items.ts';
 import { listEarlierLearners, listItemsOf } from '../../lessons/store/storedProgress.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
 import { downloadAll } from './store/actions.ts';
@@ -14,8 +14,8 @@ export function DownloadAll({ attempt }: { attempt: (act: () => Promise<void>) =
   const [report, setReport] = useState('');
   async function download(): Promise<void> {
     const leftOut = earlier.filter(({ item }) => !ticked.includes(item.id));
-    const theirs = new Set(leftOut.flatMap(({ item }) => listItemsOf(item.id)));
-    await downloadAll([...items.values()].filter((item) => !theirs.has(item)));
+    const theirs = new Set(leftOut.flatMap(({ item }) => listItemsOf(item.id)).map(keyOf));
+    await downloadAll((item) => theirs.has(keyOf(item)));
     setReport(
       leftOut.length > 0 ? `The file leaves out ${leftOut.map(({ title }) => `“${title}”`).join(', ')}.` : '',
     );

@@ -5,9 +5,6 @@
 import { createStore } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
 import type { Challenge, Lesson } from '../../../../teaching/lessons/lesson.ts';
-import { builtInLessons } from '../../../../teaching/lessons/library/index.ts';
-import { packLesson } from '../../../../teaching/lessons/links.ts';
-import { releasedLessons } from '../../../../teaching/lessons/released.ts';
 import { PROGRAM_ID, programsOf, sourceOf } from '../../../../engine/contract/program.ts';
 import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
@@ -17,15 +14,14 @@ import { withProgram } from '../../../playground/code/store/programRun.ts';
 import { callEditor } from '../../../playground/store/editorClient.ts';
 import { completeCatalog } from '../../../playground/store/catalog.ts';
 import type { Attempt } from '../../store/challenge.ts';
-import { lessonWork, listDrafts } from '../../store/drafts.ts';
-import { listGradedVersions } from '../../store/handedOut.ts';
+import { lessonWork } from '../../store/drafts.ts';
 import { runAdjustments, runCheck } from '../../store/runCheck.ts';
+import { type Grading, gradeClass, loadDrafts } from './answerKeys.ts';
 import type { Verifications } from './grades.ts';
 import { type Problem, readFiles, type ResultFile } from './readFiles.ts';
-import { buildRoster, type Roster } from './roster.ts';
 import { type Runners, verifySolution } from './verify.ts';
 
-interface ClassResults {
+interface ClassResults extends Grading {
   files: readonly ResultFile[];
   /** Lessons that were dropped with the files, the latest first, also with each earlier version of the examples that they name. */
   lessons: readonly Lesson[];
@@ -33,8 +29,8 @@ interface ClassResults {
   gradedWith?: ReturnType<typeof lessonWork.store.getState>;
   /** Files that could not be read. */
   unread: readonly Problem[];
-  /** The lesson that most files answer, and its students. */
-  roster: Roster;
+  /** The id of the answer key that the teacher has chosen among `rivals`. */
+  chosenKey?: string;
   verifications: Verifications;
   /** While solutions are run again. */
   progress: { done: number; total: number } | null;
@@ -71,6 +67,9 @@ const noResults: ClassResults = {
   lessons: [],
   unread: [],
   roster: { students: [], problems: [] },
+  rivals: [],
+  decidingKey: undefined,
+  chosenKey: undefined,
   verifications: new Map(),
   progress: null,
 };
@@ -133,29 +132,6 @@ export async function verifyAll(scope: Scope): Promise<boolean> {
   return true;
 }
 
-/** Every version of the drafts that some file names, as students received it. An incomplete one is a problem. */
-async function loadDrafts(
-  files: readonly ResultFile[],
-): Promise<{ versions: Lesson[]; problems: Problem[] }> {
-  const isNamed = ({ id, title }: Lesson): boolean =>
-    files.some(({ result: { lesson } }) => lesson.id === id || lesson.title === title);
-  const drafts = listDrafts()
-    .map(([, draft]) => listGradedVersions(draft))
-    .filter((versions) => versions.some(isNamed))
-    .flat();
-  const loaded = await Promise.allSettled(
-    drafts.map((draft) => callEditor(async (editor) => editor.loadPackedLesson(packLesson(draft)))),
-  );
-  const text =
-    'this draft is incomplete, so its corrections do not count. Play in its editor shows what is missing.';
-  return {
-    versions: loaded.flatMap((outcome) => (outcome.status === 'fulfilled' ? outcome.value.lesson : [])),
-    problems: drafts
-      .filter((_, at) => loaded[at].status === 'rejected')
-      .map(({ title }) => ({ fileName: title, text })),
-  };
-}
-
 /** Adds files to those that are open, grades them all, and starts to verify their challenges. */
 export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   const { results, lessonFiles, problems } = await readFiles(dropped);
@@ -174,10 +150,14 @@ export async function addResultFiles(dropped: readonly File[]): Promise<void> {
   classStore.setState((before) => {
     const files = [...before.files, ...results];
     const lessons = [...added, ...before.lessons];
-    const builtIn = builtInLessons.map(({ lesson }) => lesson);
-    const roster = buildRoster(files, [...lessons, ...builtIn, ...drafts.versions, ...releasedLessons]);
-    roster.problems.push(...drafts.problems);
-    return { files, lessons, gradedWith, unread: [...before.unread, ...problems], roster };
+    const grading = gradeClass(files, lessons, drafts.keys, before.chosenKey);
+    grading.roster.problems.push(...drafts.problems);
+    return { files, lessons, gradedWith, unread: [...before.unread, ...problems], ...grading };
   });
   void verifyAll({ withExercises: false });
+}
+
+export function chooseKey(chosenKey: string): Promise<void> {
+  classStore.setState({ chosenKey });
+  return addResultFiles([]);
 }

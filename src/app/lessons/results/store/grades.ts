@@ -19,6 +19,9 @@ export type Verifications = ReadonlyMap<string, Verification>;
 /** Stands for a question or a task that is left out of a student's total. */
 const OMITTED = 'Earlier version';
 
+/** Stands for a solution that has yet to run again. */
+export const PENDING = 'Still to be graded';
+
 /** Only the latest attempts are stored, so the last one's number counts them all. */
 export const countAttempts = ({ attempts }: StepWork): number => attempts?.at(-1)?.number ?? 0;
 
@@ -38,7 +41,9 @@ export function gradeTask({ work, task }: Mark, verifications: Verifications): T
   if (!task) return { label: OMITTED, isVerified: false };
   if (!work.isSolved)
     return { label: work.attempts?.length || work.program ? 'Not solved' : 'Not tried', isVerified: false };
-  const { outcome = 'not verified', reason } = verifications.get(task.solutionKey) ?? {};
+  const verification = verifications.get(task.solutionKey);
+  if (!verification) return { label: PENDING, isVerified: false };
+  const { outcome, reason } = verification;
   return { label: outcomeLabels[outcome], isVerified: outcome === 'verified', reason };
 }
 

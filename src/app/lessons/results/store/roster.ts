@@ -91,17 +91,24 @@ function listRemarks(result: StudentResult, all: readonly StudentResult[]): stri
   ].filter((remark) => typeof remark === 'string');
 }
 
+export const sortByRevision = (lessons: readonly Lesson[]): Lesson[] =>
+  sort(lessons, ({ revision = 0 }) => -revision);
+
 const ordinalRules = new Intl.PluralRules('en', { type: 'ordinal' });
 const suffixes: Partial<Record<Intl.LDMLPluralRule, string>> = { one: 'st', two: 'nd', few: 'rd' };
 const ordinal = (n: number): string =>
   n === 2 ? 'second' : `${n}${suffixes[ordinalRules.select(n)] ?? 'th'}`;
 
 /**
- * Lists the students of the lesson that most files belong to. Other files become problems. Of two known versions with
- * the same revision, the one that comes first is the newer.
+ * Lists the students of the lesson that most files belong to. Other files become problems. The `deciding` versions
+ * count as the newest, in their order. Of two known ones with the same revision, the one that comes first is the newer.
  */
-export function buildRoster(files: readonly ResultFile[], known: readonly Lesson[]): Roster {
-  const newestFirst = sort(known, ({ revision = 0 }) => -revision);
+export function buildRoster(
+  files: readonly ResultFile[],
+  known: readonly Lesson[],
+  deciding: readonly Lesson[] = [],
+): Roster {
+  const newestFirst = [...new Set([...deciding, ...sortByRevision(known)])];
   const { lesson, versions, includes } = chooseLesson(
     files,
     newestFirst.map((one) => ({ ...identifyLesson(one), lesson: one })),

@@ -1,4 +1,5 @@
 /** What the list does with items of any kind. */
+import { timeFormat } from 'd3';
 import { downloadFile } from '../../../common/download.ts';
 import { packItems } from '../../../common/store/work/archive.ts';
 import type { WorkRow } from '../../../common/store/work/collection.ts';
@@ -13,7 +14,7 @@ import {
   writeItem,
   writeItems,
 } from '../../../common/store/work/items.ts';
-import { createDraft, findDraft, saveDraft } from '../../../lessons/store/drafts.ts';
+import { createDraft, findDraft, handOutAll, saveDraft } from '../../../lessons/store/drafts.ts';
 import { progressWork, switchLearner } from '../../../lessons/store/storedProgress.ts';
 import { adoptFormerScenarios } from '../../../playground/store/scenarioWork.ts';
 import { copyWhole, mergeItems } from './merge.ts';
@@ -46,9 +47,16 @@ export async function duplicateItem({ item, title }: WorkRow): Promise<void> {
   await writeItems(await copyWhole([item, ...partsOf(item)], changes));
 }
 
-export async function downloadAll(items = [...itemStore.getState().values()]): Promise<void> {
-  const { extension, text } = await packItems(items);
-  downloadFile(`your${extension}`, 'application/octet-stream', text);
+export async function downloadAll(isLeftOut: (item: WorkItem) => boolean = () => false): Promise<void> {
+  await handOutAll();
+  const { extension, text } = await packItems(
+    [...itemStore.getState().values()].filter((item) => !isLeftOut(item)),
+  );
+  downloadFile(
+    `your-work-${timeFormat('%Y-%m-%d')(new Date())}${extension}`,
+    'application/octet-stream',
+    text,
+  );
 }
 
 /** Lists what the database has although localStorage does not know of it, as after a crash during a first visit. */
