@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import type { Goal } from '../../../src/teaching/lessons/lesson.ts';
 import { type CheckedAttempt, readAttempts, withAttempt } from '../../../src/app/lessons/store/attempts.ts';
-import { fitGoalAxis } from '../../../src/app/lessons/store/goalAxis.ts';
+import { fitGoalAxis, planAttemptPlot } from '../../../src/app/lessons/store/goalAxis.ts';
 
 const goal: Goal = { label: 'Messages', kind: 'metric', id: 'world.sent', atMost: 2000 };
 const result = (value: number) => ({ goals: [{ value, isMet: false }], isSolved: false });
@@ -38,4 +38,30 @@ it('has room for several attempts while nothing gives it a scale', () => {
   const { domain } = fitGoalAxis({ ...goal, atMost: 0 }, []);
   expect(domain[0]).toBeGreaterThan(-1);
   expect(domain[1]).toBeGreaterThanOrEqual(5);
+});
+
+const output: Goal = { ...goal, label: 'Solved', atMost: undefined, atLeast: 11 };
+const failed: Goal = { ...goal, label: 'Failed', unit: '%', atMost: 15 };
+const cost: Goal = { ...goal, label: 'Cost', unit: '¢', atMost: 70 };
+
+it.each([
+  ['a third goal', [output, failed, cost], [12, 10, 88], [12, 10, 60], 'Goals missed'],
+  ['a secret bound', [output, { ...failed, secret: true }], [12, 20], [12, 10], 'Goals missed'],
+  ['a forbidden action', [output], [12], [13], 'Goals missed'],
+  ['a second goal', [output, failed], [12, 20], [12, 10], 'Failed'],
+  ['the only goal', [output], [9], [13], 'Attempt'],
+])('draws an attempt that fails on %s outside the goal', (_name, goals, missed, met, label) => {
+  const attempts = [missed, met].map((values, at) => ({
+    number: at + 1,
+    settings: '',
+    values,
+    isSolved: at > 0,
+  }));
+  const { x, y, xOf, yOf } = planAttemptPlot(goals, attempts);
+  const isWithin = ([from, to]: number[], value: number) => value >= from && value <= to;
+  expect(attempts.map((one) => isWithin(x.target, xOf(one)) && isWithin(y.target, yOf(one)))).toEqual([
+    false,
+    true,
+  ]);
+  expect(x.label).toBe(label);
 });

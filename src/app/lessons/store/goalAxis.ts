@@ -1,5 +1,7 @@
 /** Chooses the axes of the plot on which a challenge's attempts are drawn against its goals. */
 import type { Goal } from '../../../teaching/lessons/lesson.ts';
+import type { CheckedAttempt } from './attempts.ts';
+import { meetsGoal } from './challenge.ts';
 
 /** Values that span more than this factor get a logarithmic axis, so that one wild attempt does not hide the rest. */
 const MAX_LINEAR_RATIO = 5;
@@ -63,4 +65,60 @@ export function fitGoalAxis(goal: Goal, measured: readonly number[]): GoalAxis {
   const from = canBeNegative ? lowest - margin : Math.max(0, lowest - margin);
   const to = isShare ? Math.min(PERCENT_CEILING, highest + margin) : highest + margin;
   return { ...axisOver(from, to), log: false, ticks: isCount ? wholeTicks(from, to) : undefined };
+}
+
+/** An axis, and the place of an attempt on it. */
+type Placement = [axis: GoalAxis, placeOf: (attempt: CheckedAttempt) => number];
+
+function placeByGoal(goals: readonly Goal[], index: number, attempts: readonly CheckedAttempt[]): Placement {
+  const measured = attempts.flatMap(({ values }) => values[index] ?? []);
+  return [fitGoalAxis(goals[index], measured), ({ values }) => values[index] ?? Number.NaN];
+}
+
+function placeByNumber(attempts: readonly CheckedAttempt[]): Placement {
+  const numbers = attempts.map(({ number }) => number);
+  // A made-up goal without bounds, whose axis reaches at least to the third attempt.
+  const goal: Goal = { label: 'Attempt', kind: 'action', id: '' };
+  return [fitGoalAxis(goal, [numbers[0] ?? 1, 3, ...new Set(numbers)]), ({ number }) => number];
+}
+
+/** An attempt that fails for a forbidden action counts as a miss too. */
+function countMisses(goals: readonly Goal[], { values, isSolved }: CheckedAttempt): number {
+  const missed = goals.filter((goal, index) => !meetsGoal(goal, values[index] ?? Number.NaN));
+  return Math.max(missed.length, isSolved ? 0 : 1);
+}
+
+function placeByMisses(goals: readonly Goal[]): Placement {
+  const axis: GoalAxis = {
+    label: 'Goals missed',
+    log: false,
+    domain: [-0.5, goals.length + 0.5],
+    ticks: wholeTicks(0, goals.length),
+    target: [-0.5, 0.5],
+  };
+  return [axis, (attempt) => countMisses(goals, attempt)];
+}
+
+const isInTarget = ([{ target }, placeOf]: Placement, attempt: CheckedAttempt): boolean =>
+  placeOf(attempt) >= target[0] && placeOf(attempt) <= target[1];
+
+interface AttemptAxes {
+  x: GoalAxis;
+  y: GoalAxis;
+  xOf: Placement[1];
+  yOf: Placement[1];
+}
+
+/**
+ * The first goal is y. The second is x, or with one goal the attempt's number. Where those two cannot show why an
+ * attempt fails, as with a third goal or a secret bound, x counts the goals missed, so that no miss lies in the target.
+ */
+export function planAttemptPlot(goals: readonly Goal[], attempts: readonly CheckedAttempt[]): AttemptAxes {
+  const up = placeByGoal(goals, 0, attempts);
+  const across = goals.length > 1 ? placeByGoal(goals, 1, attempts) : placeByNumber(attempts);
+  const isHiddenMiss = (attempt: CheckedAttempt): boolean =>
+    countMisses(goals, attempt) > 0 && isInTarget(up, attempt) && isInTarget(across, attempt);
+  const [x, xOf] = goals.length > 2 || attempts.some(isHiddenMiss) ? placeByMisses(goals) : across;
+  const [y, yOf] = up;
+  return { x, y, xOf, yOf };
 }
