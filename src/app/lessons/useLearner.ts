@@ -2,7 +2,7 @@ import { useEffect, useEffectEvent, useLayoutEffect, useState } from 'react';
 import { useStore } from 'zustand';
 import { routeStore, updateHistory } from '../common/store/route.ts';
 import { itemStore } from '../common/store/work/items.ts';
-import { goBackTo, hasAnswers, startAfresh } from './store/learner.ts';
+import { endPractice, goBackTo, hasAnswers, startAfresh } from './store/learner.ts';
 import { findPlace, noProgress, type Progress } from './store/progress.ts';
 import {
   currentLearner,
@@ -26,10 +26,14 @@ const isJustReloaded = (): boolean =>
     .getEntriesByType('navigation')
     .some((entry) => entry instanceof PerformanceNavigationTiming && entry.type === 'reload');
 
-/** Calls `onArrive` when the lesson on screen is opened again or returned to. Someone else may have come. */
-function useArrivals(onArrive: () => void): void {
+/**
+ * Calls `onArrive` when the lesson on screen is opened again or returned to. Someone else may have come.
+ * `onLink` is called only if a link has opened it.
+ */
+function useArrivals(onArrive: () => void, onLink: () => void): void {
   const visit = useStore(routeStore, (route) => route.visit);
   const arrive = useEffectEvent(onArrive);
+  const followLink = useEffectEvent(onLink);
   // While rendering, so that the linked step neither shows the last learner's answers nor writes to their progress.
   const [seenVisit, setSeenVisit] = useState(visit);
   if (seenVisit !== visit) {
@@ -42,6 +46,7 @@ function useArrivals(onArrive: () => void): void {
     function checkEntry(): void {
       if (history.state?.isInLesson || location.hash !== hash) return;
       updateHistory('replaceState', { ...history.state, ...LESSON_ENTRY });
+      followLink();
       arrive();
     }
     checkEntry();
@@ -86,7 +91,13 @@ export function useLearner(props: PlayerProps): Learner {
   const isInDoubt = confirmed !== id && hasAnswers(props);
   // It comes first, so that the address of a resumed step is the one that `useArrivals` sees.
   const [index, goTo] = usePosition(props, !isInDoubt);
-  useArrivals(() => setConfirmed(doubt()));
+  // Homework is set by a link to the whole lesson or to a student's copy, and must not open a practice case.
+  const isHomework =
+    props.sharedCase === undefined && (props.page === undefined || lesson.teacherNotes === false);
+  useArrivals(
+    () => setConfirmed(doubt()),
+    () => isHomework && endPractice(props),
+  );
   useEffect(() => {
     if (Boolean(history.state?.isInDoubt) !== isInDoubt)
       updateHistory('replaceState', { ...history.state, isInDoubt });

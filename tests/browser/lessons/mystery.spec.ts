@@ -89,6 +89,16 @@ test('a shared case is practice for both sides, and survives a turn of the page'
   await expect(app.group('Still open').getByRole('button')).toHaveCount(6);
 });
 
+test('a homework link opens the graded case after a practice case', async ({ lab, page }) => {
+  const body = page.locator('.lesson-body');
+  await lab.open('lessons/student.find-the-cause/3?case=4');
+  await expect(body).toContainText('Practice earns no mark.');
+  await page.reload();
+  await expect(body).toContainText('Practice earns no mark.');
+  await lab.open('lessons/student.find-the-cause');
+  await expect(body).toContainText('Your first answer counts.');
+});
+
 test('a link to a case waits until the reader has said whose the answers are', async ({ app, lab, page }) => {
   await lab.open('lessons/find-the-cause/1');
   await page.getByLabel('They make the same mistakes').check();

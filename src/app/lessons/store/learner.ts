@@ -46,6 +46,13 @@ export function practise(opened: OpenedLesson, index: number, seed?: number): vo
   if (mystery && seed !== undefined) recordWork(opened, index, { kind: 'practised', mystery, seed });
 }
 
+/** Turns every step's mystery back to the graded case. */
+export function endPractice(opened: OpenedLesson): void {
+  const { casebooks } = currentProgress(opened.progressKey);
+  for (const [index, step] of opened.lesson.steps.entries())
+    if (casebooks?.[stepIdOf(step, index)]?.practiceSeed !== undefined) practise(opened, index);
+}
+
 export const recordSize = (opened: OpenedLesson, index: number, seed: number, agents: number): void =>
   changeCasebook(opened, index, ({ sizes = {}, ...rest }) => ({
     ...rest,
