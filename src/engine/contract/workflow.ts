@@ -39,17 +39,36 @@ export interface Law {
 
 export type Amount = number | Law;
 
-/** One way to go on. All of its targets run. */
+/** A run that fails is not served. What a path sets aside, as in a log or a store, is no result of the run. */
+export const endings = ['done', 'failed', 'aside'] as const;
+export type Ending = (typeof endings)[number];
+
+/**
+ * One way to go on. All of its targets run. It has at most one of the conditions `ifApproved`, `ifRejected` and
+ * `ifUsedUp`. Until a check with rates steers the node, the first two have no effect, and `p` alone decides.
+ */
 export interface Branch {
   to: readonly string[];
-  /** Branches without it share what the others leave. */
+  /** Branches without it share what the others leave. Under a verdict, it weighs the branches for that verdict. */
   p?: number;
-  /** How often one run may take it. Every cycle needs such a branch. */
+  /** How often one run may take it, so three tries are 2. Every cycle needs such a branch. */
   atMost?: number;
-  /** It is taken if, and only if, a check has rejected something. It has no `p`. */
+  /** `atMost` counts afresh in each round of a loop around this one, and not for the whole run. */
+  afresh?: boolean;
+  /** Only approved work takes it. Beside a branch for rejections, the same holds without this field. */
+  ifApproved?: boolean;
+  /** Only rejected work takes it. */
   ifRejected?: boolean;
-  /** The text on its arrow. It has no effect on a run. */
+  /** It is taken in place of a branch that has reached its `atMost`. It has no `p`. */
+  ifUsedUp?: boolean;
+  /** How the path ends. Default: "done". "failed" also holds if further nodes follow. */
+  ends?: Ending;
+  /** The text on its arrow. This and the next two fields have no effect on a run. */
   label?: string;
+  /** By target: the text on an arrow that differs from `label`. */
+  labels?: Readonly<Record<string, string>>;
+  /** The user has added it to the chart. */
+  added?: boolean;
 }
 
 export interface FailureRule {
@@ -68,7 +87,8 @@ export interface FailureRule {
 /**
  * The properties of a node that can be marked as assumed. Most are fields of `WorkflowNode`.
  * "kind" stands for `tool` and `instant`, "routing" for how the targets are divided into branches, "entry" for whether
- * the start leads to the node, and "loop" for `atMost`.
+ * the start leads to the node, "loop" for `atMost`, "when" for its branches' conditions and "ends" for their endings.
+ * "meeting" stands for `meeting`, or for the `work` of copies.
  */
 export const assumableFields = [
   'seconds',
@@ -83,6 +103,9 @@ export const assumableFields = [
   'loop',
   'join',
   'optional',
+  'when',
+  'ends',
+  'meeting',
 ] as const;
 export type AssumableField = (typeof assumableFields)[number];
 
@@ -102,6 +125,14 @@ export interface Check {
 /** Copies have a task each, divide one job, vote on it, or offer a check alternatives to choose from. */
 export const works = ['each', 'total', 'vote', 'best'] as const;
 export type Work = (typeof works)[number];
+
+/** Where parallel results meet: all must be right, the majority decides, or a check picks one. */
+export const meetings = ['all', 'majority', 'pick'] as const;
+export type Meeting = (typeof meetings)[number];
+
+/** What a chart may leave open: which arrow a rejection takes, and what parallel results do where they meet. */
+export const topics = ['rejection', 'meeting'] as const;
+export type Topic = (typeof topics)[number];
 
 export interface WorkflowNode {
   /** The probability of a right result from right inputs. With `work` "total", that of all copies together. */
@@ -129,12 +160,20 @@ export interface WorkflowNode {
   instant?: boolean;
   /** It runs only once each of these nodes has led to it. */
   join?: readonly string[];
+  /** What becomes of the results of the paths that meet here. Default: "all". Those of copies follow `work`. */
+  meeting?: Meeting;
   /** One is drawn after each visit. Default: the end. */
   next?: readonly Branch[];
   /** Targets of arrows that may only carry data, which the editor adds to `next` or takes out. It has no effect on a run. */
   optional?: readonly string[];
   /** The fields that were neither measured nor given by the user. */
   assumed?: readonly AssumableField[];
+  /** What the user is still to be asked about this node. This and the next two fields have no effect on a run. */
+  ask?: readonly Topic[];
+  /** Its id in the chart. Default: its name. */
+  id?: string;
+  /** Its label in the chart, which other nodes may share. Default: its name. */
+  label?: string;
 }
 
 /** The settings for which a learned workflow may hold at only some values. */

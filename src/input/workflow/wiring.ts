@@ -4,6 +4,7 @@
  * `to`.
  */
 import { type Branch, END, START, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import type { Condition } from '../../engine/contract/workflowArrows.ts';
 import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
 
 type Nodes = Workflow['nodes'];
@@ -102,4 +103,38 @@ export function findJoins(nodes: Nodes): Map<string, string[]> {
     if (sources.length > 1) joins.set(node, sources);
   }
   return joins;
+}
+
+export const withNode = (workflow: Workflow, name: string, node: WorkflowNode): Workflow => ({
+  ...workflow,
+  nodes: { ...workflow.nodes, [name]: node },
+});
+
+/** Replaces a node whose branches have changed, bounds any new loop, and recomputes the joins downstream of it. */
+export function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workflow {
+  const nodes = boundLoops(withNode(workflow, name, changed).nodes);
+  const joins = findJoins(nodes);
+  const downstream = new Set(
+    [workflow.nodes, nodes].flatMap((one) => [...reachableFrom(successorsOf(one), [name])]),
+  );
+  return {
+    ...workflow,
+    // Such a join waits only for the paths that can still reach it, and so not for a branch that was not taken.
+    joins: 'inclusive',
+    nodes: mapNodes(nodes, (node, other) =>
+      downstream.has(other) ? { ...node, join: joins.get(other) } : node,
+    ),
+  };
+}
+
+/** The branch with this condition in place of its own. One for used-up tries has no chance. */
+export function withBranchCondition(branch: Branch, when: Condition): Branch {
+  const { ifApproved: _approved, ifRejected: _rejected, ifUsedUp: _usedUp, p, ...rest } = branch;
+  if (when === 'usedUp') return { ...rest, ifUsedUp: true };
+  return {
+    ...rest,
+    ...(p !== undefined && { p }),
+    ...(when === 'approved' && { ifApproved: true }),
+    ...(when === 'rejected' && { ifRejected: true }),
+  };
 }

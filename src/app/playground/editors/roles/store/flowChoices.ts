@@ -15,14 +15,14 @@ import { sendsBack, withRejectionAt } from '../../../../../input/workflow/reject
 import { reachableFrom } from '../../../../../input/workflow/shape.ts';
 import { readShare } from '../../../../../input/workflow/vocabulary.ts';
 import {
-  boundLoops,
   findJoins,
   goRoundOnce,
   isUnbounded,
   listEntryCandidates,
   listTargets,
-  mapNodes,
+  rewire,
   successorsOf,
+  withNode,
 } from '../../../../../input/workflow/wiring.ts';
 import { withProbability } from './nodeEdits.ts';
 
@@ -43,27 +43,7 @@ export interface ChoiceSpec {
   options: OptionSpec[];
 }
 
-export const withNode = (workflow: Workflow, name: string, node: WorkflowNode): Workflow => ({
-  ...workflow,
-  nodes: { ...workflow.nodes, [name]: node },
-});
-
-/** Replaces a node whose branches have changed, bounds any new loop, and recomputes the joins downstream of it. */
-function rewire(workflow: Workflow, name: string, changed: WorkflowNode): Workflow {
-  const nodes = boundLoops(withNode(workflow, name, changed).nodes);
-  const joins = findJoins(nodes);
-  const downstream = new Set(
-    [workflow.nodes, nodes].flatMap((one) => [...reachableFrom(successorsOf(one), [name])]),
-  );
-  return {
-    ...workflow,
-    // Such a join waits only for the paths that can still reach it, and so not for a branch that was not taken.
-    joins: 'inclusive',
-    nodes: mapNodes(nodes, (node, other) =>
-      downstream.has(other) ? { ...node, join: joins.get(other) } : node,
-    ),
-  };
-}
+export { withNode };
 
 /**
  * The branches that follow all of a node's arrows. If some loop back and others leave, the loop is taken once
