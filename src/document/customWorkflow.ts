@@ -6,6 +6,7 @@ import {
   findSharedJob,
   hasAccuracy,
   hasCopies,
+  hasSeparateTasks,
   modelOf,
   type StrongFor,
 } from '../engine/contract/workflowRates.ts';
@@ -27,19 +28,28 @@ const hasOwnSpread = (time?: Amount): boolean =>
 const MODEL_KEYS = ['strongPrice', 'strongTime'];
 const ACCURACY_KEYS = ['strongFor', 'correlation'];
 
+const hasCheck = ({ nodes }: Workflow): boolean => Object.values(nodes).some(({ check }) => check);
+
+/** Whether Retry success can have an effect. */
+export const hasRetries = (workflow: Workflow): boolean => hasAccuracy(workflow) && hasCheck(workflow);
+
+const dependsOnRetryRule = (workflow: Workflow): boolean =>
+  hasRetries(workflow) || Object.values(workflow.nodes).some(hasSeparateTasks);
+
 interface WorkflowFacts {
   /** The parameters that are not offered: every node has a value of its own in their place, or they could have no effect. */
   overriddenKeys: readonly string[];
   /** The options of `strongFor` that name a role which the workflow lacks. */
   idleRoles: readonly StrongFor[];
   hasAccuracy: boolean;
+  dependsOnRetryRule?: boolean;
   /** The idealization that its success depends on most. */
   assumption?: string;
   hasAssumedTokens?: boolean;
 }
 
 const WITHOUT_RATES: WorkflowFacts = {
-  overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS],
+  overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS, 'retry', 'retrySuccess'],
   idleRoles: [],
   hasAccuracy: false,
 };
@@ -56,6 +66,8 @@ function findOverridden(workflow: Workflow): string[] {
     ...(hasOwnSpreads ? ['variation'] : []),
     ...(hasTwoModels ? [] : MODEL_KEYS),
     ...(hasAccuracy(workflow) ? [] : ACCURACY_KEYS),
+    ...(dependsOnRetryRule(workflow) ? [] : ['retry']),
+    ...(hasRetries(workflow) ? [] : ['retrySuccess']),
     ...Object.keys(workflow.holdsFor ?? {}),
   ];
 }
@@ -86,6 +98,7 @@ function readFacts(graph: string): WorkflowFacts {
       overriddenKeys: findOverridden(workflow),
       idleRoles: findIdleRoles(workflow),
       hasAccuracy: isRated,
+      dependsOnRetryRule: dependsOnRetryRule(workflow),
       assumption: isRated ? findAssumption(workflow) : undefined,
       hasAssumedTokens: Object.values(workflow.nodes).some(({ assumed }) =>
         assumed?.some((key) => key === 'input' || key === 'output'),

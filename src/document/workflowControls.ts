@@ -1,5 +1,6 @@
 import type { Workflow } from '../engine/contract/workflow.ts';
 import { hasAccuracy } from '../engine/contract/workflowRates.ts';
+import { hasRetries } from './customWorkflow.ts';
 
 /** The main sliders that a workflow's nodes call for. */
 export function listWorkflowControls(workflow: Workflow): string[] {
@@ -9,6 +10,7 @@ export function listWorkflowControls(workflow: Workflow): string[] {
   return [
     ...(isWide ? ['agents'] : []),
     ...(isRated ? ['environment.correlation'] : []),
+    ...(hasRetries(workflow) ? ['environment.retrySuccess'] : []),
     ...(isRated || nodes.some(({ model }) => model === 'strong') ? ['environment.strongPrice'] : []),
   ];
 }

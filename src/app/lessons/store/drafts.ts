@@ -1,5 +1,6 @@
 /** The lessons that the user is writing, which are saved on every change. */
 import { sort } from 'd3';
+import { predatesRetryRule, withRetryRule } from '../../../document/links/migrations/retries.ts';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { sortedJson } from '../../../document/links/sortedJson.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
@@ -20,8 +21,23 @@ interface StoredDraft extends Lesson {
   sameQuestions?: readonly string[];
 }
 
+/** A draft keeps its revision of the models. In an older one, stored steps have fresh retries, and new ones do not. */
+function namingRetryRule(lesson: Lesson, retry: 'fresh' | 'harder'): Lesson {
+  if (!predatesRetryRule(lesson.models)) return lesson;
+  const steps = lesson.steps.map((step) =>
+    step.playground ? { ...step, playground: withRetryRule(step.playground, retry) } : step,
+  );
+  return { ...lesson, steps };
+}
+
 export function readDraft(id: string, { handedOut = [], sameQuestions = [], ...lesson }: StoredDraft): Draft {
-  return { lesson, handedOut, sameQuestions, ...(lesson.id === undefined && upgradeDraft(id, lesson)) };
+  const draft = {
+    lesson,
+    handedOut,
+    sameQuestions,
+    ...(lesson.id === undefined && upgradeDraft(id, lesson)),
+  };
+  return { ...draft, lesson: namingRetryRule(draft.lesson, 'fresh') };
 }
 
 const isComplete = (lesson: Lesson): Promise<boolean> =>
@@ -98,9 +114,9 @@ export function saveDraft(id: string, lesson: Lesson): void {
   // An edit is a later version than any other draft of its lesson has handed out.
   const siblings = [...lessonWork.store.getState().values()].filter((other) => other.id === lesson.id);
   const revision = Math.max(...[lesson, ...siblings].map((one) => one.revision ?? 0)) + 1;
-  const revised = { ...lesson, id: lesson.id ?? id, revision };
+  const revised = { ...namingRetryRule(lesson, 'harder'), id: lesson.id ?? id, revision };
   const { handedOut = [], sameQuestions = [] } = findDraft(id) ?? {};
-  writeDraft(id, { lesson: { ...revised, steps: withNewIds(lesson.steps) }, handedOut, sameQuestions });
+  writeDraft(id, { lesson: { ...revised, steps: withNewIds(revised.steps) }, handedOut, sameQuestions });
 }
 
 /**

@@ -7,13 +7,19 @@ import { type Origin, withFormerDefaults } from './defaults.ts';
 import { withPresentParameters } from './parameters.ts';
 import { withPresentPictures } from './pictures.ts';
 import { withPresentRange } from './ranges.ts';
+import { withFormerRetries } from './retries.ts';
 import { withPresentRoles } from './roles.ts';
 
 /** Takes a run that is not yet validated, and leaves a current or invalid one as it is. It may add notices. */
 type Step = (run: RunSpec, notices: string[], origin: Origin) => RunSpec;
 
 /** Each step sees the result of those before it. */
-const STEPS: readonly Step[] = [withPresentParameters, withPresentRoles, withFormerDefaults];
+const STEPS: readonly Step[] = [
+  withPresentParameters,
+  withPresentRoles,
+  withFormerDefaults,
+  withFormerRetries,
+];
 
 export const migrateRun = <Run extends RunSpec>(run: Run, notices: string[] = [], origin: Origin = {}): Run =>
   STEPS.reduce((current, step) => ({ ...current, ...step(current, notices, origin) }), run);
