@@ -216,7 +216,7 @@ function checkQuestion(step: WrittenStep, link: string): void {
 
 function loadStep(step: WrittenStep, context: Context): Step {
   if (step.overview) checkChange(step, context, step.overview);
-  if (step.overview ?? step.mystery) return { ...step, playground: undefined };
+  if ((step.playground ?? step.question) === undefined) return { ...step, playground: undefined };
   if (step.question === undefined) return { ...step, playground: loadFittingPlayground(step, context) };
   checkQuestion(step, step.question);
   return { ...step, playground: undefined, question: fragmentOf(step.question) };
