@@ -1,21 +1,9 @@
-import { normalizeText } from '../../../input/decode.ts';
-import { previewText } from '../../../input/encoding.ts';
-import { MERMAID_HEADER } from '../../../input/graph/mermaid.ts';
+import { isMermaidFile } from '../../../input/graph/mermaidFile.ts';
 import { openInPlayground } from './handover.ts';
-
-const HEAD_BYTES = 20_000;
 
 /** Sends a Mermaid flowchart to the Playground. Returns whether the files were one. */
 export async function offerFlowchart(files: readonly File[]): Promise<boolean> {
-  if (files.length !== 1) return false;
-  const head = await files[0]
-    .slice(0, HEAD_BYTES)
-    .arrayBuffer()
-    .then(
-      (bytes) => normalizeText(previewText(new Uint8Array(bytes))),
-      () => '',
-    );
-  if (!MERMAID_HEADER.test(head)) return false;
+  if (files.length !== 1 || !(await isMermaidFile(files[0]))) return false;
   openInPlayground(files[0]);
   return true;
 }

@@ -1,4 +1,4 @@
-import { type ReactNode, useState } from 'react';
+import { type ReactNode, useEffect, useState } from 'react';
 import { Dialog } from '../../common/Dialog.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { offerPastedChart } from '../../common/store/flowcharts.ts';
@@ -9,6 +9,10 @@ const PLACEHOLDER = 'flowchart LR\n  Plan --> Write --> Review\n  Review -->|rej
 export function PasteChart({ onClose }: { onClose(): void }): ReactNode {
   const [text, setText] = useState('');
   const [isRefused, setRefused] = useState(false);
+  useEffect(() => {
+    // Opening the chart reports a failure.
+    import('../../playground/preloadChart.ts').then(({ preloadChart }) => preloadChart()).catch(() => null);
+  }, []);
   async function open(): Promise<void> {
     setRefused(!(await offerPastedChart(text)));
   }
