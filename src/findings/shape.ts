@@ -18,6 +18,8 @@ export interface LinePoint {
 export interface ShapeRules extends Rules {
   /** A time to finish is judged by its reciprocal, so that halving it at every doubling is no bend. */
   isTime?: boolean;
+  /** Where the model declares a limit. A line may rise and fall beyond it, as when calls run in waves. */
+  threshold?: number;
 }
 
 /** A bend has this share of the line's whole gain. A line holds up until it has lost the remaining share. */
@@ -115,6 +117,9 @@ export function findShape(points: readonly LinePoint[], rules: ShapeRules): Shap
     const hasDifference = line.some((a) => line.some((b) => isBetter(a, b)));
     return { kind: !hasDifference && isFlat(line, rules) ? 'flat' : 'unclear' };
   }
+  const limit = line.find(({ at }) => at === rules.threshold);
+  const isSawtooth = isBetter(last, first) && hasSetback(line, isBetter) && !isBetter(best, last);
+  if (limit && isSawtooth && !isBetter(best, limit)) return { kind: 'levelsOff', bend: limit.at };
   // The best point is often the noisiest, so a later one may have to show that the line falls.
   const isAboveEnd = (point: Scored): boolean =>
     losesMuch(point.score - last.score, best.score - first.score) && isBetter(point, last);
@@ -124,7 +129,7 @@ export function findShape(points: readonly LinePoint[], rules: ShapeRules): Shap
   return bend ? { kind: 'levelsOff', bend: bend.at } : { kind: 'improves' };
 }
 
-type Runs = Pick<ScalingCurve, 'points' | 'measurements'>;
+type Runs = Pick<ScalingCurve, 'points' | 'measurements' | 'threshold'>;
 
 function toLinePoints({ points, measurements }: Runs): LinePoint[] {
   const sizes = groupByValue(measurements);
@@ -147,4 +152,4 @@ function toLinePoints({ points, measurements }: Runs): LinePoint[] {
  * how many times smaller it gets.
  */
 export const findShapeOfRuns = (runs: Runs, rules: Rules): Shape =>
-  findShape(toLinePoints(runs), { ...rules, isTime: !rules.isPercent });
+  findShape(toLinePoints(runs), { ...rules, isTime: !rules.isPercent, threshold: runs.threshold });

@@ -170,6 +170,7 @@ export function planScaling(scenario: Scenario): ScalingPlan {
     agents: graphSizeOf(scenario).n,
     roundedSizes: listRoundedSizes(scenario),
     sizeForm: firstDeclared('sizeForm'),
+    turningSizes: firstDeclared('turningSizes'),
     sizeless: firstDeclared('sizeless'),
     work: describeWork(scenario, firstDeclared('work')),
     thresholds: Object.fromEntries(thresholds),

@@ -182,7 +182,6 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     kind: 'cost',
     better: 'less',
     sinceStartOnly: true,
-    leavesOut: { metric: 'success', isServed: true, clause: 'of runs end without a right result' },
     read: ({ dollars, outcomes }) => (outcomes?.right ? dollars / outcomes.right : Number.NaN),
   },
   shareOfRuns(
@@ -218,7 +217,6 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     kind: 'cost',
     better: 'less',
     sinceStartOnly: true,
-    leavesOut: { metric: 'tasks-right', isServed: true, clause: 'of tasks end wrong' },
     read: ({ dollars, tasks }) => (tasks?.right ? dollars / tasks.right : Number.NaN),
   },
 ];
