@@ -2,23 +2,15 @@
 import { MAX_PINNED_RUNS } from '../content/schema/document.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
 import type { Amount, Workflow } from '../engine/contract/workflow.ts';
-import {
-  findSharedJob,
-  hasAccuracy,
-  hasCopies,
-  hasSeparateTasks,
-  modelOf,
-  type StrongFor,
-} from '../engine/contract/workflowRates.ts';
+import { hasAccuracy, hasCopies, hasSeparateTasks } from '../engine/contract/workflowRates.ts';
 
 /** The JSON of the user's own workflow, or an empty text. */
 export const customWorkflowOf = ({
   environment: { id, pattern, graph },
 }: Pick<Scenario, 'environment'>): string =>
-  id === 'workflow' && pattern === 'custom' && typeof graph === 'string' && /^\s*\{/.test(graph) ? graph : '';
-
-export const hasAssumedKinds = (scenario: Scenario): boolean =>
-  /"assumed": ?\[[^\]]{0,400}"kind"/.test(customWorkflowOf(scenario));
+  id === 'workflow' && pattern === 'custom' && typeof graph === 'string' && graph.trimStart().startsWith('{')
+    ? graph
+    : '';
 
 const hasOwnSpread = (time?: Amount): boolean =>
   typeof time === 'object' &&
@@ -39,18 +31,18 @@ const dependsOnRetryRule = (workflow: Workflow): boolean =>
 interface WorkflowFacts {
   /** The parameters that are not offered: every node has a value of its own in their place, or they could have no effect. */
   overriddenKeys: readonly string[];
-  /** The options of `strongFor` that name a role which the workflow lacks. */
-  idleRoles: readonly StrongFor[];
+  /** Absent for a built-in pattern, and for a text that cannot be read. */
+  workflow?: Workflow;
   hasAccuracy: boolean;
   dependsOnRetryRule?: boolean;
   /** The idealization that its success depends on most. */
   assumption?: string;
   hasAssumedTokens?: boolean;
+  hasAssumedKinds?: boolean;
 }
 
 const WITHOUT_RATES: WorkflowFacts = {
   overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS, 'retry', 'retrySuccess'],
-  idleRoles: [],
   hasAccuracy: false,
 };
 
@@ -72,14 +64,6 @@ function findOverridden(workflow: Workflow): string[] {
   ];
 }
 
-function findIdleRoles(workflow: Workflow): StrongFor[] {
-  const nodes = Object.values(workflow.nodes);
-  const roles: StrongFor[] = ['planner', 'workers', 'reviewer'];
-  const idle = roles.filter((role) => nodes.every((node) => modelOf(node, role) === 'cheap'));
-  if (idle.includes('planner') || idle.includes('reviewer')) idle.push('both');
-  return findSharedJob(workflow) ? idle : [...idle, 'alone'];
-}
-
 function findAssumption({ nodes }: Workflow): string | undefined {
   const copied = Object.values(nodes).find((node) => node.accuracy !== undefined && hasCopies(node));
   const isChecked = Object.values(nodes).some(({ check }) => check);
@@ -94,15 +78,15 @@ function readFacts(graph: string): WorkflowFacts {
   try {
     const workflow: Workflow = JSON.parse(graph);
     const isRated = hasAccuracy(workflow);
+    const assumed = new Set(Object.values(workflow.nodes).flatMap((node) => node.assumed ?? []));
     return {
       overriddenKeys: findOverridden(workflow),
-      idleRoles: findIdleRoles(workflow),
+      workflow,
       hasAccuracy: isRated,
       dependsOnRetryRule: dependsOnRetryRule(workflow),
       assumption: isRated ? findAssumption(workflow) : undefined,
-      hasAssumedTokens: Object.values(workflow.nodes).some(({ assumed }) =>
-        assumed?.some((key) => key === 'input' || key === 'output'),
-      ),
+      hasAssumedTokens: assumed.has('input') || assumed.has('output'),
+      hasAssumedKinds: assumed.has('kind'),
     };
   } catch {
     // The engine says what is wrong with a workflow that is being edited.
@@ -123,6 +107,9 @@ export function workflowFactsOf(environment: Choice): WorkflowFacts | undefined 
   factsByGraph.set(graph, facts);
   return facts;
 }
+
+export const hasAssumedKinds = ({ environment }: Scenario): boolean =>
+  workflowFactsOf(environment)?.hasAssumedKinds ?? false;
 
 /** Whether the scenario is a workflow whose runs are right or wrong. */
 export const isRatedWorkflow = ({ environment }: Scenario): boolean =>

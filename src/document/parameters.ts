@@ -14,6 +14,7 @@ import { type FindModule, profileOf } from '../engine/contract/profile.ts';
 import type { Choice, Scenario, SingleFamily } from '../engine/contract/scenario.ts';
 import { workflowFactsOf } from './customWorkflow.ts';
 import { type Family, isListFamily } from './family.ts';
+import { withRoleOptions } from './roleOptions.ts';
 
 export { type Family, isListFamily } from './family.ts';
 
@@ -121,6 +122,11 @@ function withItemName(key: string, param: Param, choice: Choice): Param {
   return named;
 }
 
+const withUsersNames = (key: string, param: Param, choice: Choice): Param =>
+  param.kind === 'choice' && param.namePrefix
+    ? withRoleOptions(param, choice)
+    : withItemName(key, param, choice);
+
 /** Whether a path means the same in two scenarios. A field of an item does so whatever the item is called. */
 export const isSameParam = (a: Param | undefined, b: Param | undefined): boolean =>
   a?.item ? a.item.label === b?.item?.label : a?.label === b?.label;
@@ -142,7 +148,7 @@ export function parametersOf({ path, choice, description: { params } }: Scenario
     .filter(applies)
     .map(([key, param]) => ({
       path: `${path}.${key}`,
-      param: withItemName(key, param, choice),
+      param: withUsersNames(key, param, choice),
       value: valueOf(key),
     }));
 }
@@ -153,7 +159,7 @@ export function findParameter(catalog: Catalog, scenario: Scenario, path: string
   const key = path.slice(owner.length + 1);
   const module = modulesOf(catalog, scenario).find((candidate) => candidate.path === owner);
   if (!module || !Object.hasOwn(module.description.params, key)) return undefined;
-  const param = withItemName(key, module.description.params[key], module.choice);
+  const param = withUsersNames(key, module.description.params[key], module.choice);
   return { path, param, value: module.choice[key] ?? param.default };
 }
 

@@ -1,5 +1,9 @@
-import type { Param, Params, TextParam, Value } from './params.ts';
+import type { ChoiceParam, Param, Params, TextParam, Value } from './params.ts';
 import { atOnce, type Resumable, resultOf } from './resumable.ts';
+
+/** What a choice accepts, as a message or the manual lists it. */
+export const listChoiceValues = ({ options, namePrefix }: ChoiceParam): string[] =>
+  options.map(({ value }) => value).concat(namePrefix ? `${namePrefix}NAME` : []);
 
 /** Validates a parameter value. Returns null, or a message with the path, the value and what was expected. */
 export function checkValue(param: Param, value: unknown, path: string): string | null {
@@ -12,10 +16,13 @@ export function checkValue(param: Param, value: unknown, path: string): string |
       if (param.integer && !isShare && !Number.isInteger(value)) return `${path}: ${value}; ${expected}`;
       return null;
     }
-    case 'choice':
-      return param.options.some((option) => option.value === value)
+    case 'choice': {
+      const { options, namePrefix } = param;
+      const isName = namePrefix !== undefined && typeof value === 'string' && value.startsWith(namePrefix);
+      return isName || options.some((option) => option.value === value)
         ? null
-        : `${path}: ${show(value)}; expected one of ${param.options.map((option) => option.value).join(', ')}`;
+        : `${path}: ${show(value)}; expected one of ${listChoiceValues(param).join(', ')}`;
+    }
     case 'toggle':
       return typeof value === 'boolean' ? null : `${path}: ${show(value)}; expected true or false`;
     case 'text':

@@ -1,8 +1,13 @@
 /** What a workflow's rates and models mean. The engine and the table of roles both read them from here. */
-import type { Model, Rate, Workflow, WorkflowNode } from './workflow.ts';
+import { type Model, type Rate, START, type Workflow, type WorkflowNode } from './workflow.ts';
 
-/** The options of the parameter `strongFor`. */
-export type StrongFor = 'marked' | 'none' | 'planner' | 'workers' | 'reviewer' | 'both' | 'all' | 'alone';
+/** The options of the parameter `strongFor` that stand for all nodes of a kind. */
+export const roleGroups = ['planner', 'workers', 'reviewer', 'both'] as const;
+export type StrongOption = 'marked' | 'none' | (typeof roleGroups)[number] | 'all' | 'alone';
+
+export const ONLY_ROLE = 'only:';
+/** An option, or one node by its name, as in "only:Writer". */
+export type StrongFor = StrongOption | `${typeof ONLY_ROLE}${string}`;
 
 export const hasRate = ({ accuracy, check, instant }: WorkflowNode): boolean =>
   !instant && (accuracy !== undefined || check !== undefined);
@@ -21,11 +26,19 @@ export const hasSeparateTasks = (node: WorkflowNode): boolean =>
 export const rateOf = (rate: Rate, model: Model): number =>
   typeof rate === 'number' ? rate : (rate[model] ?? rate.cheap ?? rate.strong ?? Number.NaN);
 
-export function modelOf(node: WorkflowNode, strongFor: StrongFor): Model {
-  if (node.tool || node.instant) return 'cheap';
+export function modelOf(name: string, node: WorkflowNode, strongFor: StrongFor): Model {
+  if (name === START || node.tool || node.instant) return 'cheap';
   if (strongFor === 'marked') return node.model ?? 'cheap';
-  return isChosen(node, strongFor) ? 'strong' : 'cheap';
+  return strongFor === ONLY_ROLE + name || isChosen(node, strongFor) ? 'strong' : 'cheap';
 }
+
+/** The names of the nodes that run with the strong model. */
+export const listStrongRoles = ({ nodes }: Workflow, strongFor: StrongFor): string[] =>
+  Object.keys(nodes).filter((name) => modelOf(name, nodes[name], strongFor) === 'strong');
+
+/** Whether `strongFor` names a node that the workflow lacks, or that calls no model. */
+export const namesMissingRole = (workflow: Workflow, strongFor: StrongFor): boolean =>
+  strongFor.startsWith(ONLY_ROLE) && listStrongRoles(workflow, strongFor).length === 0;
 
 function isChosen(node: WorkflowNode, strongFor: StrongFor): boolean {
   if (strongFor === 'all' || strongFor === 'alone') return true;

@@ -59,7 +59,7 @@ export const withModelsOf = (workflow: Workflow, strongFor: StrongFor = 'marked'
   ...workflow,
   nodes: mapNodes(workflow.nodes, (node, name) => ({
     ...node,
-    model: name !== START && modelOf(node, strongFor) === 'strong' ? 'strong' : undefined,
+    model: modelOf(name, node, strongFor) === 'strong' ? 'strong' : undefined,
   })),
 });
 

@@ -31,7 +31,10 @@ function defaultAndValues(param: Param): [string, string] {
     case 'choice':
       return [
         code(param.default),
-        param.options.map(({ value, label }) => `${code(value)} ${label}`).join(', '),
+        param.options
+          .map(({ value, label }) => `${code(value)} ${label}`)
+          .concat(param.namePrefix ? code(`${param.namePrefix}NAME`) : [])
+          .join(', '),
       ];
     case 'toggle':
       return [code(param.default), '`true`, `false`'];

@@ -96,8 +96,11 @@ function paramSchema(param: Param): Schema {
         minimum: param.min,
         maximum: param.max,
       };
-    case 'choice':
-      return { ...annotations, enum: param.options.map((option) => option.value) };
+    case 'choice': {
+      const options = { enum: param.options.map((option) => option.value) };
+      const named = { type: 'string', pattern: `^${param.namePrefix}` };
+      return { ...annotations, ...(param.namePrefix ? { anyOf: [options, named] } : options) };
+    }
     case 'toggle':
       return { ...annotations, type: 'boolean' };
     case 'text':

@@ -1,3 +1,4 @@
+import { listChoiceValues } from '../../engine/contract/values.ts';
 import { catalog, sections } from '../../engine/catalog.ts';
 import type { Entry } from '../../engine/contract/entry.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
@@ -61,7 +62,7 @@ function describeAllowedValues(param: Param): string {
     case 'number':
       return `${param.integer ? 'a whole number' : 'a number'} from ${param.min} to ${param.max}${param.unit ? ` ${param.unit}` : ''}`;
     case 'choice':
-      return param.options.map(({ value }) => value).join(', ');
+      return listChoiceValues(param).join(', ');
     case 'toggle':
       return 'true or false';
     case 'text':

@@ -11,7 +11,7 @@ import {
   type WorkflowNode,
   works,
 } from '../../../../../engine/contract/workflow.ts';
-import { hasCopies, modelOf } from '../../../../../engine/contract/workflowRates.ts';
+import { hasCopies } from '../../../../../engine/contract/workflowRates.ts';
 import { type WorkKind, withWorkKind, workKindOf } from '../../../../../input/workflow/nodeKinds.ts';
 import {
   listWriters,
@@ -48,7 +48,7 @@ function modelChoice(workflow: Workflow, name: string): ChoiceSpec {
     };
     return {
       label,
-      isChosen: kind === workKindOf(node) && (model ?? 'cheap') === modelOf(node, 'marked'),
+      isChosen: kind === workKindOf(node) && (model ?? 'cheap') === (node.model ?? 'cheap'),
       apply,
     };
   }

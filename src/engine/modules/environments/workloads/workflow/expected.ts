@@ -77,7 +77,8 @@ function nodeSeconds(node: PlannedNode, settings: Settings): number {
   const callsAtOnce = isLimited ? Math.min(concurrency, calls) : calls;
   if (callsAtOnce < calls && whenFull === 'reject') return Number.NaN;
 
-  const slowness = modelOf(node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
+  const slowness =
+    modelOf(node.name, node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
   const mean = slowness * callSeconds(node, settings);
   // The standard deviation of a call's time, divided by its mean.
   const variation = variationOf(node.seconds, settings.variation);

@@ -1,7 +1,14 @@
 import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
+import { rejectValue } from '../../../../contract/values.ts';
 import { restrictableSettings, type Workflow } from '../../../../contract/workflow.ts';
-import { hasAccuracy, type StrongFor } from '../../../../contract/workflowRates.ts';
+import {
+  hasAccuracy,
+  listStrongRoles,
+  namesMissingRole,
+  ONLY_ROLE,
+  type StrongFor,
+} from '../../../../contract/workflowRates.ts';
 import { readJson } from '../../../../parsing/json.ts';
 import { withOneAgent } from './alone.ts';
 import { patterns } from '../../../../contract/workflowPatterns.ts';
@@ -219,6 +226,7 @@ export const params = {
     words: 'model per role, model mix',
     default: 'marked',
     isDesign: true,
+    namePrefix: ONLY_ROLE,
     options: [
       {
         value: 'marked',
@@ -226,10 +234,18 @@ export const params = {
         help: 'Each node uses the model that the table of roles gives it.',
       },
       { value: 'none', label: 'No role' },
-      { value: 'planner', label: 'Planner', help: 'Every node that has an accuracy and no copies.' },
-      { value: 'workers', label: 'Workers', help: 'Every node that has copies and no check.' },
-      { value: 'reviewer', label: 'Reviewer', help: 'Every node that has a check.' },
-      { value: 'both', label: 'Planner and reviewer' },
+      {
+        value: 'planner',
+        label: 'All single calls',
+        help: 'Every node that has an accuracy and no copies.',
+      },
+      { value: 'workers', label: 'All roles with copies', help: 'Every node that has copies and no check.' },
+      { value: 'reviewer', label: 'All checks', help: 'Every node that has a check.' },
+      {
+        value: 'both',
+        label: 'Single calls and checks',
+        help: 'Every check, and every node that has an accuracy and no copies.',
+      },
       { value: 'all', label: 'All roles' },
       { value: 'alone', label: 'One agent alone', help: 'One strong worker does the whole job, unchecked.' },
     ],
@@ -342,6 +358,12 @@ export function writtenPlanOf({ pattern, graph }: Values): Plan {
 /** The workflow that runs. */
 export function planOf(values: Values): Plan {
   const plan = writtenPlanOf(values);
+  if (namesMissingRole(plan.workflow, values.strongFor))
+    rejectValue(
+      'environment.strongFor',
+      values.strongFor,
+      `"${ONLY_ROLE}" and one of ${listStrongRoles(plan.workflow, 'all').join(', ')}`,
+    );
   const isAlone = values.strongFor === 'alone' && hasAccuracy(plan.workflow);
   return isAlone ? planWorkflow(withOneAgent(plan.workflow)) : plan;
 }

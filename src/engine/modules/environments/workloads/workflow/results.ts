@@ -126,7 +126,8 @@ export class Results {
   }
 
   private rateAt(node: number, rate: Rate): number {
-    return rateOf(rate, modelOf(this.plan.nodes[node].written, this.settings.strongFor));
+    const { name, written } = this.plan.nodes[node];
+    return rateOf(rate, modelOf(name, written, this.settings.strongFor));
   }
 
   private make(node: number, accuracy: Rate, input: Result, copies: number): Verdict {

@@ -94,7 +94,7 @@ function describeNodes(
     const endOf = (calls: readonly number[]): number => callEnds[calls[calls.length - 1]];
     if (latest && meanSeconds) callsByCopy.sort((a, b) => endOf(a) - endOf(b) || a[0] - b[0]);
     const copies = callsByCopy.map((calls) => describeCopy(moment, calls, histories));
-    const model = modelOf(node.written, strongFor) === 'strong' ? 'Strong' : 'Cheap';
+    const model = modelOf(node.name, node.written, strongFor) === 'strong' ? 'Strong' : 'Cheap';
     return {
       name: node.name,
       ...(namesModels && !node.written.tool && { model }),

@@ -38,9 +38,9 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
     const hasSucceeded = kind === 'attempt' && !fails && to <= execution.seconds;
     if (!hasSucceeded) continue;
     const { visit, input, output } = calls[call];
-    const { written } = plan.nodes[visits[visit].node];
+    const { name, written } = plan.nodes[visits[visit].node];
     const { price } = written;
-    const factor = modelOf(written, settings.strongFor) === 'strong' ? settings.strongPrice : 1;
+    const factor = modelOf(name, written, settings.strongFor) === 'strong' ? settings.strongPrice : 1;
     tokens += input + output;
     if (price === null) cost = Number.NaN;
     cost +=

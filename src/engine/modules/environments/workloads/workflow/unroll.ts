@@ -74,7 +74,8 @@ function drawCall(
   inputs.input = drawLaw(node.input, inputs, chance);
   inputs.output = drawLaw(node.output, inputs, chance);
   const timeLaw = timeLawOf(node, inputs, settings);
-  const slowness = modelOf(node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
+  const slowness =
+    modelOf(node.name, node.written, settings.strongFor) === 'strong' ? settings.strongTime : 1;
   const seconds = slowness * drawLaw(timeLaw, inputs, chance, settings.variation);
   const { p = settings.failureRate, attempts = DEFAULT_ATTEMPTS, backoff = 2 } = node.written.failure ?? {};
   const failures: Call['failures'] = [];
