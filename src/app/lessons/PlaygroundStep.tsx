@@ -107,16 +107,6 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
   const panel = (
     <div className="lesson-panel">
       {children}
-      {step.challenge && !isLocked && isOpen && (
-        <ChallengePanel
-          {...challengeState}
-          challenge={step.challenge}
-          wasSolved={wasSolved}
-          ownSolution={work.solution}
-          showsSolution={props.showsSolution}
-          onWork={onWork}
-        />
-      )}
       {step.exercise && !isLocked && isOpen && (
         <ExercisePanel
           exercise={step.exercise}
@@ -128,6 +118,16 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
         />
       )}
     </div>
+  );
+  const task = step.challenge && !isLocked && (
+    <ChallengePanel
+      {...challengeState}
+      challenge={step.challenge}
+      wasSolved={wasSolved}
+      ownSolution={work.solution}
+      showsSolution={props.showsSolution}
+      onWork={onWork}
+    />
   );
   if (!isOpen)
     return (
@@ -147,6 +147,7 @@ export function PlaygroundStep(props: PlaygroundStepProps): ReactNode {
       <Playground
         host={host}
         controller={controller}
+        task={task}
         text={
           <>
             {panel}

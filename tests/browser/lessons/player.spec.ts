@@ -157,6 +157,25 @@ test('on a low phone, a lesson’s controls follow its chart and do not cover it
   await expectChartAboveControls();
 });
 
+test('on a phone, a brief’s goals, all its controls and Check are used together', async ({
+  app,
+  lab,
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await lab.open('lessons/design-a-team/2');
+  const goals = page.getByRole('list', { name: 'Goals' });
+  const chips = app.group('Control in use').getByRole('button');
+  await expect(chips).toHaveCount(5);
+  for (const chip of await chips.all()) {
+    await chip.click();
+    for (const part of [goals, page.locator('.playground-dock .playground-panel'), app.button('Check')])
+      await expect(part).toBeInViewport({ ratio: 0.98 });
+  }
+  await app.check('Not solved yet.');
+  await expect(goals).toBeInViewport({ ratio: 0.98 });
+});
+
 test('a term that appears under a resting pointer is defined only once the pointer moves', {
   tag: '@all',
 }, async ({ app, lab, page }) => {
