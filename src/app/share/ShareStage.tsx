@@ -2,6 +2,7 @@ import { type ReactNode, useMemo, useState } from 'react';
 import { headingOf, showsTableAlone } from '../../document/presentation.ts';
 import { describeData, stageLink, withHiddenAnswer } from './store/links.ts';
 import type { Capture, CaptureProps } from '../common/capture.ts';
+import { downloadDocument } from '../playground/store/saveDocument.ts';
 import { Checkbox } from './Checkbox.tsx';
 import { ShareLinks } from './ShareLinks.tsx';
 import { StageOptions } from './StageOptions.tsx';
@@ -36,8 +37,14 @@ function ShareForm({ capture }: { capture: Capture }): ReactNode {
       {playground?.view.unrunProgram && (
         <p className="muted">Your edits in the Code tab are included, as text that has not run.</p>
       )}
-      {data && <p className="share-warning">The link and the HTML file hold {data}.</p>}
-      <ShareLinks title={title} hash={hash} documents={[playground]} options={stage} />
+      {data && <p className="share-warning">The link and the files hold {data}.</p>}
+      <ShareLinks title={title} hash={hash} documents={[playground]} options={stage}>
+        {playground && (
+          <button type="button" className="button" onClick={() => downloadDocument(title, playground)}>
+            Download scenario file
+          </button>
+        )}
+      </ShareLinks>
     </div>
   );
 }

@@ -189,6 +189,9 @@ test('a dataset stays out of the address, and is shared without unused columns',
   const shared = await readLink(await share.getByRole('textbox', { name: 'Link' }).inputValue());
   expect(shared.scenario.environment.table).toMatch(/^dose,label\n0,0\n7,1\n/);
   expect(JSON.stringify(shared)).not.toContain('example.org');
+  const file = await app.download('Download scenario file');
+  expect(JSON.parse(file).scenario).toEqual(shared.scenario);
+  expect(file).not.toContain('example.org');
   await page.keyboard.press('Escape');
   expect(await app.download('Save')).toContain('example.org');
 
@@ -220,9 +223,23 @@ test('each model of an evaluation is listed', async ({ playground: app, page }) 
     await expect(rows.filter({ hasText: `Quiz · ${model}` })).toHaveCount(1);
 });
 
-test('the Code tab downloads the source alone', async ({ playground: app, page }) => {
+test('the Code tab downloads a program with its settings, or its source alone', async ({
+  playground: app,
+  page,
+}) => {
   await app.open('playground?example=scale-free-gossip');
   await app.show('Code');
   await appendLine(page, '// Mine');
-  expect(await app.download('Download the source')).toMatch(/^[^]*\n\/\/ Mine$/);
+  const { scenario, view } = JSON.parse(await app.download('Download with settings'));
+  expect(scenario.agents).toBeGreaterThan(1);
+  expect(view.unrunProgram.source).toMatch(/\n\/\/ Mine$/);
+  expect(await app.download('Source only')).toMatch(/^[^]*\n\/\/ Mine$/);
+});
+
+test('a title that is still being typed survives a reload', async ({ playground: app, page }) => {
+  await app.open('playground?example=raft');
+  await app.button('Rename').click();
+  await page.getByRole('textbox', { name: 'Title' }).fill('Half a thought');
+  await page.reload();
+  await expect(page.getByRole('heading', { level: 1 })).toContainText('Half a thought');
 });

@@ -10,8 +10,9 @@ import {
 import { ERROR_PROPERTY } from '../../../programs/check.ts';
 import { findStarterId } from '../../../programs/twins.ts';
 import { showError } from '../../common/store/errors.ts';
-import { usePlayground, useSession } from '../context.ts';
+import { useController, usePlayground, useSession } from '../context.ts';
 import { RulesPanel } from '../picture/RulesPanel.tsx';
+import { saveDocument } from '../store/saveDocument.ts';
 import { CheckResults } from './CheckResults.tsx';
 import { CheckSettingsMenu } from './CheckSettingsMenu.tsx';
 import { CodeSide } from './CodeSide.tsx';
@@ -125,6 +126,7 @@ function NoCode({ editable }: { editable: boolean }): ReactNode {
 /** The editor with its toolbar, its state and the results of Check. */
 export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewProps): ReactNode {
   const editor = useCodeEditor();
+  const controller = useController();
   const { scenario } = usePlayground('document');
   const [family, source, sideContent] = [useCode('family'), useCode('source'), useCode('side')];
   useLayoutEffect(() => editor.follow(scenario), [editor, scenario]);
@@ -182,9 +184,14 @@ export function CodeView({ toolbarTarget, editable, side: placement }: CodeViewP
           </button>
         )}
         {editable && !editor.state.exercise && (
-          <button type="button" className="link" onClick={downloadSource}>
-            Download the source
-          </button>
+          <>
+            <button type="button" className="link" onClick={() => saveDocument(controller)}>
+              Download with settings
+            </button>
+            <button type="button" className="link" onClick={downloadSource}>
+              Source only
+            </button>
+          </>
         )}
       </p>
       <CheckResults />

@@ -3,7 +3,8 @@ import { useStore } from 'zustand';
 import { MainMenuItems } from '../../common/HeaderActions.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
-import { pickFile, saveDocument } from './files.ts';
+import { pickFile } from './files.ts';
+import { saveDocument } from '../store/saveDocument.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { blankDocument } from '../../../document/presentation.ts';
 

@@ -61,9 +61,11 @@ export function linkWarnings(url: string): string[] {
       'The data in this scenario is stored only in this browser. Share makes a link or a file with it.',
     );
   if (url.length > MAX_URL_LENGTH)
-    warnings.push('This link is too long for a browser to open. Save a file instead.');
+    warnings.push('This link is too long for a browser to open. Send a file from Share instead.');
   else if (url.length > MAX_LINK_LENGTH)
-    warnings.push('This link is so long that mail and chat programs may truncate it. A file is safer.');
+    warnings.push(
+      'This link is so long that mail and chat programs may truncate it. A file from Share is safer.',
+    );
   return warnings;
 }
 
