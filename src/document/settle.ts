@@ -1,6 +1,7 @@
 /** Separates a document's settings, which a headline is about, from the actions that belong to one run only. */
 import { originalOf } from './links/exampleLink.ts';
 import type { PlaygroundDocument, RunSpec, ScalingSettings } from '../content/schema/document.ts';
+import { buildsDesign } from '../content/schema/rows.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { locateDesigns, runsOf } from './designs.ts';
@@ -38,21 +39,32 @@ export const findAction = (
 
 export const nameAction = (action: Command): string => (action.do === 'crash' ? 'the crash' : 'your action');
 
-/** "Without your actions", as a remark on means over several runs. Undefined if they leave out nothing of the user's. */
+/** "your crash", "your crashes", "your action" or "your actions". A recovery is part of the crash that it ends. */
+export function nameActions(document: PlaygroundDocument): string {
+  // Linked runs each have a copy of an action.
+  const byRun = runsOf(document).map((run) =>
+    actionsOf(document, run).filter((one) => one.do !== 'restart' && one.since === undefined),
+  );
+  const isSeveral = byRun.some(({ length }) => length > 1);
+  const actions = byRun.flat();
+  if (actions.length > 0 && actions.every((one) => one.do === 'crash'))
+    return isSeveral ? 'your crashes' : 'your crash';
+  return isSeveral ? 'your actions' : 'your action';
+}
+
+/** Whether the headline and the headers are about what the user's actions did. A team that rows build keeps its diagnosis. */
+export const statesActions = (document: PlaygroundDocument): boolean =>
+  findAction(document) !== undefined && !buildsDesign(document.display);
+
+/** "without your crash", as a remark on means over several runs. Undefined if they leave out nothing of the user's. */
 export const remarkOnActions = (document: PlaygroundDocument): string | undefined =>
-  findAction(document) && 'without your actions';
+  findAction(document) && `without ${nameActions(document)}`;
 
 /** The same in a sentence, or an empty text. */
 export function noteActions(document: PlaygroundDocument): string {
   const remark = remarkOnActions(document);
   return remark ? `The means are measured ${remark}.` : '';
 }
-
-/** The actions that alter the network or the map, so that the example's runs say nothing about the user's. */
-const ALTERATIONS: readonly Command['do'][] = ['cut', 'isolate', 'partition', 'slow', 'place'];
-
-export const isAltered = (document: PlaygroundDocument): boolean =>
-  runsOf(document).some((run) => actionsOf(document, run).some((one) => ALTERATIONS.includes(one.do)));
 
 /**
  * The second from which a link shows what its author did: that of the last value set in an example, or of the last in
@@ -128,21 +140,20 @@ export function withStartingValues(document: PlaygroundDocument, until = Infinit
   return { ...settleRun(document), pinned: document.pinned.map(settleRun), ...start };
 }
 
-/** The same, without the user's actions. */
+export const withoutActions = <Run extends RunSpec>(document: PlaygroundDocument, run: Run): Run => ({
+  ...run,
+  commands: commandsWithout(run.commands, actionsOf(document, run)),
+});
+
+/** The document with its starting values, and without the user's actions. */
 export function settle(document: PlaygroundDocument, until = Infinity): PlaygroundDocument {
-  const withoutActions = <Run extends RunSpec>(run: Run): Run => ({
-    ...run,
-    commands: commandsWithout(run.commands, actionsOf(document, run)),
-  });
-  return withStartingValues(
-    { ...withoutActions(document), pinned: document.pinned.map(withoutActions) },
-    until,
-  );
+  const pinned = document.pinned.map((run) => withoutActions(document, run));
+  return withStartingValues({ ...withoutActions(document, document), pinned }, until);
 }
 
-/** What a headline is about: the settings up to the second `until`, or the very runs that the user has altered. */
+/** What a finding is about: the settings up to the second `until`. */
 export const subjectOfHeadline = (document: PlaygroundDocument, until?: number): PlaygroundDocument =>
-  isAltered(document) ? withoutViewChoices(document) : settle(withoutViewChoices(document), until);
+  settle(withoutViewChoices(document), until);
 
 /** What a headline can be about besides its runs: the experiment and the selected design. */
 function listSubjects(document: PlaygroundDocument): unknown[] {

@@ -21,7 +21,6 @@ import { settingsOf } from '../../document/givenLabels.ts';
 import { type Catalog, withLiveValues } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf, showsCurve } from '../../document/presentation.ts';
 import { lineupOf } from '../../document/lineup.ts';
-import { isAltered } from '../../document/settle.ts';
 import type { Scores } from '../scores.ts';
 import { stateMetric } from './anyMetric.ts';
 import type { Figure } from './figure.ts';
@@ -105,7 +104,12 @@ function stateAnyMetric(
 }
 
 /** Says that a run has stopped, since its figures then no longer compare with those of the others. */
-export function describeStop({ catalog, document, results, seeds }: Evidence): string | undefined {
+export function describeStop({
+  catalog,
+  document,
+  results,
+  seeds,
+}: Omit<Evidence, 'runs' | 'seconds'>): string | undefined {
   const isAlone = document.pinned.length === 0;
   for (const [run, label] of lineupOf(catalog, document).labels.entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
@@ -207,9 +211,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
   const stop = describeStop(evidence);
   if (stop) return { text: stop };
   const leading = chartsOf(catalog, document).find((chart) => results[0].describe(chart));
-  // A main figure may be the time to a goal that an altered run never reaches, and would then be the run's length.
-  const hasMainFigure = document.pinned.length > 0 && !isAltered(document);
-  const general = [hasMainFigure ? mainFigureOf(document) : undefined, leading]
+  const general = [document.pinned.length > 0 ? mainFigureOf(document) : undefined, leading]
     .filter((id) => id !== undefined)
     .map((id) => stateAnyMetric(evidence, id));
   const faults = nameSharedFaults(catalog, document);

@@ -1,9 +1,10 @@
 import { use, useSyncExternalStore } from 'react';
 import { lineupOf } from '../../../document/lineup.ts';
+import { mainFigureOf } from '../../../document/presentation.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { useSource } from '../source.ts';
-import { CurveFirstContext, useController, usePlayground } from '../context.ts';
+import { CurveFirstContext, useCharts, useController, usePlayground } from '../context.ts';
 import { noFeed } from './useSnapshot.ts';
 import { useHost } from '../host.ts';
 
@@ -26,4 +27,10 @@ export function useHeadlineMetric(): string | undefined {
   }).value;
   const { subscribe, getSnapshot } = code && isNeeded ? code.liveMetricFeedOf(controller) : noFeed;
   return useSyncExternalStore(subscribe, getSnapshot);
+}
+
+/** What a run's figures can show: the headline's measure, the example's main figure, and the charts. The first is the main one. */
+export function useFigureCharts(): string[] {
+  const mainFigure = mainFigureOf(usePlayground('document'));
+  return [useHeadlineMetric(), mainFigure, ...useCharts()].filter((chart) => chart !== undefined);
 }

@@ -1,5 +1,5 @@
 import { type ReactNode, use } from 'react';
-import { findAction } from '../../../document/settle.ts';
+import { statesActions } from '../../../document/settle.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
 import { CurveFirstContext, usePlayground } from '../context.ts';
@@ -30,6 +30,6 @@ export function Scoring(): ReactNode {
   const hasCurves = useShows('curves');
   const hasAnswer = use(CurveFirstContext) || hasHeadline;
   const showsRuns = tabOf(document.view.main ?? 'network') === 'run';
-  if (!Scorer || !showsRuns || !hasAnswer || !hasCurves || hidesCharts || findAction(document)) return null;
+  if (!Scorer || !showsRuns || !hasAnswer || !hasCurves || hidesCharts || statesActions(document)) return null;
   return <Scorer key={document.example} hasHeadline={hasHeadline} />;
 }

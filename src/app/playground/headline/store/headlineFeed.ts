@@ -8,7 +8,7 @@ import { isSameValue } from '../../../../document/parameters.ts';
 import { showsCurve } from '../../../../document/presentation.ts';
 import { exampleOf } from '../../../../document/links/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
-import { hasDefaultSettings, isAltered, subjectOfHeadline } from '../../../../document/settle.ts';
+import { hasDefaultSettings, subjectOfHeadline } from '../../../../document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';
 
 const MAX_REMEMBERED = 100;
@@ -131,7 +131,7 @@ export class HeadlineFeed {
     }
     const hasCurve = showsCurve(state.document);
     if (!this.finding && hasCurve) void this.startFinding();
-    const found = hasCurve && !isAltered(state.document) ? this.finding?.headline : undefined;
+    const found = hasCurve ? this.finding?.headline : undefined;
     if (found || isChanging(state)) {
       this.cancel();
       return this.show(found ?? this.shown.headline, !found);
