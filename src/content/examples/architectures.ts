@@ -13,6 +13,11 @@ const compareLatency = unlessMissing(
   ),
 );
 
+/** The bars under the pictures, which add up to the mean latency above them. */
+const LATENCY_PARTS = ['service', 'queueing', 'network', 'retries'].map(
+  (part) => `environment.latency-${part}`,
+);
+
 export const architectureExamples: Example[] = defineExamples([
   {
     id: 'llm-relay',
@@ -73,7 +78,7 @@ export const architectureExamples: Example[] = defineExamples([
       'On the same six machines and load balancer, microservices pay for network calls and a queue per service with higher latency.',
     answer: {
       source: 'point',
-      metrics: ['environment.missed', 'architecture.load'],
+      metrics: ['environment.missed', 'architecture.load', ...LATENCY_PARTS],
       state(...runs) {
         const missed = 'environment.missed';
         if (runs.some((run) => run.has(missed) && run.value(missed) >= NOTABLE_FAILURES))
