@@ -260,14 +260,15 @@ export function automaticHeading(catalog: Catalog, document: PlaygroundDocument)
 }
 
 /** The automatic heading, with whatever the user has written in its place. */
-export function headingOf(catalog: Catalog, document: PlaygroundDocument): Heading {
-  const { title, about, hidesAnswer } = document.view;
+export function headingOf(
+  catalog: Catalog,
+  document: PlaygroundDocument,
+  hidesAnswer = document.view.hidesAnswer,
+): Heading {
+  const { title, about } = document.view;
   const automatic = automaticHeading(catalog, document);
-  // An example's title, description and suggestion can each state its result.
-  const asked = {
-    title: automatic.question ?? automatic.title,
-    description: document.example === undefined ? automatic.description : '',
-  };
+  // An example's title and suggestion can each state its result. Its description states only the setup.
+  const asked = { title: automatic.question ?? automatic.title, description: automatic.description };
   return {
     ...(hidesAnswer ? asked : automatic),
     ...(title && { title, question: title }),

@@ -1,6 +1,6 @@
 /** The results of compared runs, which their headers show in large type. Every kind of answer gives them in this form. */
 import type { Compared } from '../analysis/studies/scaling/experiment.ts';
-import { judgePoint, nameLead, type Result, type Rules } from './judge.ts';
+import { judgePoint, nameLead, type PointVerdict, type Result, type Rules } from './judge.ts';
 
 export interface Score {
   /** The mean of the finished runs, as the answer quotes it. Without one, how many finished: "4 of 6". */
@@ -29,6 +29,8 @@ export interface Scores {
   moment?: string;
   /** Present if each run ended when a metric reached a level. */
   target?: { metric: string; level: number };
+  /** Present if the runs are two designs that do equally well. The lack of a mark alone does not say so. */
+  isTied?: true;
   /** The current run, and then each pinned run. */
   runs: readonly Score[];
 }
@@ -37,6 +39,13 @@ export const scoreUnfinished = (finished: number, runs: number): Score => ({
   figure: `${finished} of ${runs}`,
   lack: runs === 1 ? 'run finished' : 'runs finished',
 });
+
+const TIES: readonly PointVerdict['kind'][] = ['tie', 'succeed', 'fail'];
+
+export function noteTie(designs: readonly Result[], rules: Rules): Pick<Scores, 'isTied'> {
+  const verdict = designs.length === 2 && !rules.isNeutral ? judgePoint(designs, rules) : undefined;
+  return verdict && TIES.includes(verdict.kind) ? { isTied: true } : {};
+}
 
 /** The mark of each design, from its result in each seed. Only a clear winner has one, and only if all have a result. */
 export function markWinner(designs: readonly Result[], rules: Rules, compared: Compared): Score['mark'][] {

@@ -8,6 +8,7 @@ import {
   say,
   type Wording,
 } from '../content/examples/finding.ts';
+import type { Question } from '../content/examples/question.ts';
 import { runsOf } from '../document/designs.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
@@ -145,6 +146,13 @@ export const findNamedSize = (setup: ScalingSetup, curves: readonly SimulatedCur
   curves.length > 0 && curves.every(({ isFinal }) => isFinal)
     ? namedSize(wordFinding(setup, curves).phrase)
     : undefined;
+
+/** The card's own question. It is asked only where the card's own words answer it. */
+export function askOwnQuestion(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Question | undefined {
+  const card = findCard(setup, curves);
+  if (!card?.ask || !wordFinding(setup, curves).isOwn) return undefined;
+  return card.ask(cardFindingOf(setup, card));
+}
 
 /** The card's own answer to “Why?”. It holds under mild changes only, since others can bring other causes. */
 export function explainFinding(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Evidence | undefined {

@@ -1,6 +1,13 @@
 import { useEffect } from 'react';
 import { createStore } from 'zustand/vanilla';
+import type { Question } from '../../content/examples/question.ts';
 import type { Stage } from '../../teaching/lessons/lesson.ts';
+
+/** What Ask first asks, if the run has a clear verdict, and the headline that answers it. */
+export interface Asked {
+  question?: Question;
+  headline?: string;
+}
 
 /** The state of a page at the moment that Share or Add to lesson was pressed. */
 export interface Capture {
@@ -10,6 +17,8 @@ export interface Capture {
   time?: number;
   /** The labels of the stage's parameters that hold the user's records. */
   records?: readonly string[];
+  /** Present with Ask first or a hidden answer. */
+  ask?: () => Promise<Asked>;
 }
 
 export interface CaptureProps {

@@ -35,6 +35,7 @@ export function Cards({ entries, current, isEager, describe }: CardsProps): Reac
 interface ChapterSectionProps {
   chapter: Chapter;
   number: number;
+  showsFinding: boolean;
   current?: string;
   isExpanded: boolean;
   onToggle(): void;
@@ -44,6 +45,7 @@ interface ChapterSectionProps {
 export function ChapterSection({
   chapter,
   number,
+  showsFinding,
   current,
   isExpanded,
   onToggle,
@@ -55,7 +57,7 @@ export function ChapterSection({
         <span className="muted">{number}</span> {title}
       </h2>
       <p className="gallery-finding">
-        {finding}{' '}
+        {showsFinding && finding}{' '}
         {wayOn && (
           <a className="link" href={`#${wayOn.hash}`}>
             {wayOn.label}

@@ -5,6 +5,7 @@ import { findShownColourPlaces } from '../../document/colourPlaces.ts';
 import { ColourPlacesContext } from '../views/drawing/useRunStyle.ts';
 import { ControllerContext } from './context.ts';
 import type { PlaygroundController } from './store/controller.ts';
+import { isAnswerHidden } from './store/state.ts';
 
 interface ControllerProviderProps {
   controller: PlaygroundController;
@@ -15,7 +16,7 @@ interface ControllerProviderProps {
 export function ControllerProvider({ controller, children }: ControllerProviderProps): ReactNode {
   const places = useStore(
     controller.store,
-    useShallow(({ catalog, document }) => findShownColourPlaces(catalog, document)),
+    useShallow((state) => findShownColourPlaces(state.catalog, state.document, isAnswerHidden(state))),
   );
   return (
     <ControllerContext value={controller}>

@@ -1,6 +1,9 @@
-import { type LucideIcon, Minimize, QrCode as QrIcon } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
+import { type LucideIcon, Minimize, QrCode as QrIcon, RotateCcw } from 'lucide-react';
+import { type ReactNode, useEffect, useState } from 'react';
+import { useStore } from 'zustand';
 import { type Capture, captureStore } from '../common/capture.ts';
+import { askFirstStore, toggleAskFirst } from '../common/store/askFirst.ts';
+import { listenToClicker } from '../common/store/clicker.ts';
 import { readKey } from '../common/store/keys.ts';
 import { siteUrl } from '../common/siteUrl.ts';
 import { stopPresenting } from '../common/store/presentation.ts';
@@ -121,11 +124,28 @@ export function PresenterTools({ qrTarget, qrOptions }: PresenterToolsProps): Re
   );
 }
 
+/** The switch, and Ask again, which Page Up also presses. */
+function AskFirstTools(): ReactNode {
+  const { isOn, askAgain } = useStore(askFirstStore);
+  useEffect(() => askAgain && listenToClicker((direction) => direction === 'prev' && askAgain()), [askAgain]);
+  return (
+    <div className="share-asking">
+      {askAgain && <ActionButton icon={RotateCcw} label="Ask again" onClick={askAgain} />}
+      <label className="text-button">
+        <input type="checkbox" role="switch" checked={isOn} aria-checked={isOn} onChange={toggleAskFirst} />
+        Ask first
+      </label>
+    </div>
+  );
+}
+
 /** Takes the header's place while a page other than a lesson is presented. */
 export function PresenterBar(): ReactNode {
+  const hasRun = useStore(captureStore, ({ capture }) => capture !== null);
   return (
     <header className="share-bar">
       <strong>Murmuration</strong>
+      {hasRun && <AskFirstTools />}
       <PresenterTools />
     </header>
   );

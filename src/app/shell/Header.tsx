@@ -1,9 +1,10 @@
 import { Ellipsis, Search } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { HeaderSlots } from '../common/HeaderActions.tsx';
+import { HeaderAction, type HeaderSlots } from '../common/HeaderActions.tsx';
 import { Menu } from '../common/Menu.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
+import { askFirstStore, toggleAskFirst } from '../common/store/askFirst.ts';
 import { openHelp, openSearch, openYourWork } from '../common/store/dialogs.ts';
 import { placesStore, type SectionId } from '../common/store/route.ts';
 import type { SlotRefs } from '../common/useSlots.ts';
@@ -40,6 +41,7 @@ export function Header({
   slotRefs: { buttons, phoneLink, phoneRows, rows },
 }: HeaderProps): ReactNode {
   const entries = useEntries(current);
+  const { isOn: isAskingFirst, askAgain } = useStore(askFirstStore);
   const links = (className?: string): ReactNode =>
     entries.map(({ label, hash, isCurrent, staysOnPhone }) => (
       <a
@@ -63,6 +65,13 @@ export function Header({
           help="Everything that you have made in this browser"
           keywords="my, saved, recent, drafts, deleted, restore"
           onSelect={openYourWork}
+        />
+        <MenuItem
+          label="Ask first"
+          help="Examples hide their answers until you have guessed"
+          keywords="hide the answer, predict, question, quiz, spoilers"
+          checked={isAskingFirst}
+          onSelect={toggleAskFirst}
         />
         <MenuItem label="Help" keywords="manual, introduction" onSelect={openHelp} />
       </div>
@@ -94,6 +103,7 @@ export function Header({
         <div className="shell-actions" ref={buttons} />
         <Menu label={<Ellipsis />} name="Main menu" className="text-button" rows={menuRows} />
       </div>
+      {askAgain && <HeaderAction label="Ask again" onSelect={askAgain} />}
     </header>
   );
 }

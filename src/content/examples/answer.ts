@@ -1,6 +1,7 @@
 /** How an example answers its question in one sentence, and what that sentence can read. */
 import type { Value } from '../../engine/contract/params.ts';
 import type { CardFinding, Evidence, Finding, Wording } from './finding.ts';
+import type { Question } from './question.ts';
 import type { Served } from '../../analysis/statistics/leftOut.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
@@ -59,6 +60,8 @@ export interface ExampleAnswer {
   word?: (finding: CardFinding) => Wording | undefined;
   /** Answers “Why?”, in place of the cause that the modules declare for one curve's shape. */
   why?: (finding: Finding) => Evidence | undefined;
+  /** Beside `word`: what Ask first asks, where the derived question would be trivial. Undefined falls back on that. */
+  ask?: (finding: Finding) => Question | undefined;
   /** In place of `word`: a sentence for the Run tab alone. */
   state?: ResultStatement;
   /**

@@ -6,6 +6,7 @@ import type { Example } from './example.ts';
 import { type CardFinding, marked, say, type Wording } from './finding.ts';
 import { doublingFactor, nameFactor, worsens } from './lines.ts';
 import type { ReadSetting } from '../schema/setting.ts';
+import { askFactor } from './question.ts';
 import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
 
@@ -206,7 +207,15 @@ export const consensusExamples: Example[] = defineExamples([
     description:
       'Replicas vote on each command in three phases. Any Byzantine replica sends conflicting messages.',
     summary: 'Four replicas agree in three phases although the primary sends conflicting messages.',
-    answer: { word: wordAgreement },
+    answer: {
+      word: wordAgreement,
+      ask: ({ current }) =>
+        askFactor(
+          'Twice the replicas need how many times the messages per command?',
+          doublingFactor(current),
+          [1, 2, 4, 8],
+        ),
+    },
     suggestion: 'crash two honest replicas.',
     action: { crash: [1, 2], effect: 'no quorum is left' },
     menu: 'protocol',
@@ -242,7 +251,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Two-phase commit blocks',
     question: 'What happens when the coordinator crashes?',
     description:
-      'A participant that voted yes must wait. A live coordinator can time out and abort; a crashed one leaves it blocked.',
+      'Participants vote on a transaction, and the coordinator decides. One agent crashes during the vote, and returns later.',
     summary:
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
     answer: {
@@ -303,7 +312,7 @@ export const consensusExamples: Example[] = defineExamples([
     title: 'Paxos and two-phase commit in a partition',
     question: 'Who keeps working when the network splits?',
     description:
-      'Some servers are cut off for a while. Multi-Paxos needs a majority, and two-phase commit needs everyone.',
+      'Both groups of servers must agree on every command. Some of their servers are cut off for a while.',
     summary:
       'When a minority is cut off, Multi-Paxos keeps committing, while two-phase commit has to wait for everyone.',
     answer: {

@@ -3,6 +3,7 @@ import { defineExamples } from './define.ts';
 import type { CauseNote, Example, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, endsAhead, lastPoint, sizeOf, worsens } from './lines.ts';
+import { askPercentage } from './question.ts';
 import { capitalize, count } from './resultPhrases.ts';
 
 const REACHED = 'environment.spread';
@@ -79,6 +80,8 @@ export const erasureCodingExamples: Example[] = defineExamples([
     answer: {
       word: wordCode,
       why: explainDelivery,
+      ask: ({ designs: [, plain], at }) =>
+        askPercentage(`Without spare packets, how many of the ${at} agents get a message?`, plain.now.mean),
       metrics: [ARRIVED, MENDED],
     },
     cause: noteLoss,

@@ -11,6 +11,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { because, startsBlank, worsens } from './lines.ts';
+import { askRange, type Question } from './question.ts';
 import { count, roughly } from './resultPhrases.ts';
 
 const STEPS = 'environment.stepsToKnow';
@@ -29,6 +30,13 @@ const routeLength = ({ at }: DesignPoint): number => 2 * (at - 1);
 /** The smallest grid, and the present one or else the largest. */
 function chooseGrids({ current: { points, now } }: Finding): DesignPoint[] {
   return [points[0], now.at === points[0].at ? points[points.length - 1] : now];
+}
+
+function askGrowth(finding: Finding): Question | undefined {
+  const [small, large] = chooseGrids(finding);
+  const cells = roughly((large.at / small.at) ** 2);
+  const prompt = `A grid has ${cells} times the cells. How much longer does it take to learn?`;
+  return askRange(prompt, large.mean / small.mean, [2, 10, 30, 100], ' times');
 }
 
 function wordGrowth(finding: CardFinding): Wording {
@@ -86,7 +94,7 @@ export const largerWorldExamples: Example[] = defineExamples([
       'An agent wanders until it finds the goal, and only the goal pays. It may also replay steps that it remembers.',
     summary:
       'Yes: from blank values, a route that is five times as long takes over a hundred times the steps to learn. Replaying past steps saves most of them.',
-    answer: { word: wordGrowth, why: explainTrips, metrics: [TRIPS] },
+    answer: { word: wordGrowth, why: explainTrips, ask: askGrowth, metrics: [TRIPS] },
     cause: noteDistance,
     suggestion: 'raise Replays per step to 10.',
     action: { set: { [REPLAYS]: 10 }, from: 30 },

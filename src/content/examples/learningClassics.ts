@@ -175,7 +175,7 @@ export const classicLearningExamples: Example[] = defineExamples([
     title: 'The iterated prisoner’s dilemma',
     question: 'When does cooperation pay?',
     description:
-      'Agents copy strategies that earn more. Tit for tat can punish a defector only if the two meet again.',
+      'Agents copy strategies that earn more. Tit for tat cooperates first, and then repeats its partner’s move.',
     summary: 'In long matches, tit for tat punishes defectors and spreads. In single rounds, defectors win.',
     answer: {
       source: 'point',

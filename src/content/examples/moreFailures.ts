@@ -2,6 +2,7 @@ import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, endsAhead, firstPoint, lastPoint, worsens } from './lines.ts';
+import { askPercentage } from './question.ts';
 
 const IN_TIME = 'environment.in-time';
 const ABORTED = 'protocol.aborted';
@@ -52,6 +53,11 @@ export const moreFailuresExamples: Example[] = defineExamples([
     answer: {
       word: wordQuorums,
       why: explainOutages,
+      ask: ({ designs: [all], at }) =>
+        askPercentage(
+          `If all ${at} agents are needed, how many requests are answered in time?`,
+          all.now.mean,
+        ),
       metrics: [ABORTED, UPTIME],
     },
     suggestion: 'cut Time to restart to 0.1 s.',

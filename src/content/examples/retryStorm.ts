@@ -11,6 +11,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { because, findEnough, firstPoint, lastPoint, pointAt, sizeOf } from './lines.ts';
+import { askRange } from './question.ts';
 
 const RECOVERED = 'environment.recovered';
 const CAPACITY = 'architecture.capacity';
@@ -97,6 +98,13 @@ export const retryStormExamples: Example[] = defineExamples([
     answer: {
       word: wordRecovery,
       why: explainRetries,
+      ask({ designs }) {
+        const needed = differInBudget(designs)
+          ? findEnough(designs[0], (share) => share >= RELIABLE)
+          : undefined;
+        const prompt = 'Without a retry budget, how many servers does it take to recover from the spike?';
+        return askRange(prompt, needed ?? NaN, [10, 20, 32], '');
+      },
       metrics: [RETRIED, TIMEOUTS],
     },
     suggestion: 'shorten the queues to 3 calls.',

@@ -10,6 +10,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { because, findWithstood, firstPoint } from './lines.ts';
+import { askPercentage } from './question.ts';
 import { count, spellShare } from './resultPhrases.ts';
 
 const CONNECTED = 'faults.0.connected';
@@ -83,6 +84,13 @@ export const selfHealingExamples: Example[] = defineExamples([
     answer: {
       word: wordHealing,
       why: explainRepair,
+      ask: ({ designs: [, none], at }) =>
+        at < 1
+          ? askPercentage(
+              `An attack removes ${spellShare(at)} of the agents. Without healing, how many survivors stay connected?`,
+              none.now.mean,
+            )
+          : undefined,
       metrics: [NEW_LINKS],
     },
     cause: noteRepair,

@@ -3,6 +3,7 @@ import { defineExamples } from './define.ts';
 import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, doublingFactor, endsAhead, lastPoint, nameFactor, worsens } from './lines.ts';
+import { askRange } from './question.ts';
 
 const REWIRED = 'topology.rewired';
 const DOUBLING = 'environment.doubling';
@@ -57,6 +58,13 @@ export const smallWorldExamples = defineExamples([
     answer: {
       word: wordShortcuts,
       why: explainShortcuts,
+      ask: ({ designs: [rewired, ring], at }) =>
+        askRange(
+          `Among ${at} agents, how much longer does the rumour take without shortcuts?`,
+          ring.now.mean / rewired.now.mean,
+          [1.5, 3, 10],
+          ' times',
+        ),
       metrics: [DOUBLING],
     },
     cause: noteShortcuts,

@@ -3,6 +3,7 @@ import { defineExamples } from './define.ts';
 import type { CauseNote, LiveRun } from './example.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, endsAhead, findFinalLead, lastPoint, nameFactor, sizeOf, worsens } from './lines.ts';
+import { askFactor } from './question.ts';
 import { capitalize, roughly } from './resultPhrases.ts';
 
 const SENT = 'world.sent';
@@ -68,6 +69,12 @@ export const talkExamples = defineExamples([
     answer: {
       word: wordMessages,
       why: explainMessages,
+      ask: ({ designs: [, all] }) =>
+        askFactor(
+          'If all talk to all, twice the agents send how many times the messages?',
+          doublingFactor(all),
+          [1, 2, 4, 16, 256],
+        ),
       metrics: [BYTES, BUSIEST, ELAPSED],
     },
     cause: noteMessages,

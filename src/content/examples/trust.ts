@@ -11,6 +11,7 @@ import {
   type Wording,
 } from './finding.ts';
 import { findWithstood } from './lines.ts';
+import { askPercentage } from './question.ts';
 import { MAJORITY_VOTE, taskStream, teamNetwork } from './teamSettings.ts';
 import { spellShare } from './resultPhrases.ts';
 
@@ -106,6 +107,11 @@ export const trustExamples = defineExamples([
     answer: {
       word: wordTrust,
       why: explainTrust,
+      ask: ({ designs: [guarded], at }) =>
+        askPercentage(
+          `If ${formatShare(at)} lie, how many tasks does the team with a quarantine solve?`,
+          guarded.now.mean,
+        ),
       metrics: [TRUST_IN_HONEST, TRUST_IN_LIARS, OUTNUMBERED],
     },
     cause: noteLiars,

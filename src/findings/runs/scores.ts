@@ -6,7 +6,7 @@ import type { Catalog } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf } from '../../document/presentation.ts';
 import { formatReading } from '../../document/format.ts';
 import { nameDeadline } from '../moment.ts';
-import { markWinner, type Scores } from '../scores.ts';
+import { markWinner, noteTie, type Scores } from '../scores.ts';
 import { leftOutIn, type SeedResults } from './results.ts';
 import { noteLeftOut } from '../../analysis/statistics/leftOut.ts';
 import { comparedBy } from '../../analysis/studies/scaling/experiment.ts';
@@ -70,6 +70,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
     seeds,
     moment: results.every(({ deadline }) => deadline) ? nameDeadline(unit, results[0].deadline) : undefined,
     target,
+    ...(isContest && noteTie(judged, rules)),
     runs: figures.map(({ value }, run) => ({
       figure: formatReading(value, unit),
       leftOut: noteLeftOut(judged[run]),

@@ -32,22 +32,22 @@ async function open(link: string): Promise<PlaygroundController> {
 const openHidden = (id: string): Promise<PlaygroundController> =>
   open(hiddenLink(loadLink(exampleLink(id)).document));
 
-it('gives every example a link that fits a QR code, and a heading with only its question', () => {
+it('gives every example a link that fits a QR code, and a heading with only its question and setup', () => {
   const catalog = describeCatalog();
   expect(examples).not.toHaveLength(0);
-  for (const { id, document, question } of examples) {
+  for (const { id, document, question, description } of examples) {
     const link = hiddenLink(document);
     expect(link.length, id).toBeLessThan(MAX_QR_LENGTH);
-    expect(headingOf(catalog, loadLink(link).document), id).toEqual({ title: question, description: '' });
+    expect(headingOf(catalog, loadLink(link).document), id).toEqual({ title: question, description });
   }
 });
 
 it('singles out no design by its colour until the answer is shown', () => {
   const { document } = loadLink(exampleLink('doctors'));
-  const countColours = (shown: PlaygroundDocument): number =>
-    new Set(findShownColourPlaces(describeCatalog(), shown).slice(0, 2)).size;
-  expect(countColours(withHiddenAnswer(document, true))).toBe(1);
-  expect(countColours(document)).toBe(2);
+  const countColours = (isHidden: boolean): number =>
+    new Set(findShownColourPlaces(describeCatalog(), document, isHidden).slice(0, 2)).size;
+  expect(countColours(true)).toBe(1);
+  expect(countColours(false)).toBe(2);
 });
 
 it('opens at time 0, although the example starts where its result shows', async () => {

@@ -4,6 +4,7 @@ import { namesMessage } from '../../../engine/contract/command.ts';
 import { type Lesson, MAX_STEPS, type Step } from '../../../teaching/lessons/lesson.ts';
 import { editorLink, packLesson } from '../../../teaching/lessons/links.ts';
 import { errorText } from '../../../engine/contract/values.ts';
+import { withQuestion } from '../store/askedStep.ts';
 import { withSettledSliders } from '../store/capture.ts';
 import {
   createDraft,
@@ -20,18 +21,26 @@ import type { Catalog } from '../../../document/parameters.ts';
 import { stageChoices } from '../../share/store/choices.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { navigate } from '../../common/store/route.ts';
-import type { Capture, CaptureProps } from '../../common/capture.ts';
+import type { Asked, Capture, CaptureProps } from '../../common/capture.ts';
+import { useAsync } from '../../common/useAsync.ts';
 import { Checkbox } from '../../share/Checkbox.tsx';
 import { StageOptions } from '../../share/StageOptions.tsx';
 import { useCatalog } from '../../share/useCatalog.ts';
 import { useSharedCapture } from '../../share/useSharedCapture.ts';
 import { LineField, SelectField, TextField } from './fields.tsx';
 
+type Source = Capture & { asked: Asked };
+
 /**
  * A step with the captured `stage`, which is a Playground document or a question. One that replaces another keeps its
  * texts, and whatever else still applies.
  */
-function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson, replaced?: Step): Step {
+function stepFrom(
+  { title, stage, asked }: Source,
+  catalog: Catalog,
+  { tour }: Lesson,
+  replaced?: Step,
+): Step {
   const choices = stageChoices(stage, catalog);
   const fresh = newStep(title, stage, catalog, tour);
   // A step is its own start, has its own text, and hides its answer with a prediction.
@@ -40,7 +49,7 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson,
     start: undefined,
     view: { ...fresh.playground.view, headline: undefined, hidesAnswer: undefined },
   };
-  if (!replaced) return fresh;
+  if (!replaced) return tour ? fresh : withQuestion(fresh, asked, catalog);
   const { playground, question: _question, design: _design, overview: _overview, ...rest } = replaced;
   const { views, controls, challenge, action, mystery: _mystery, ...texts } = rest;
   // A step shows either a Playground or a question, whose views and controls differ.
@@ -50,7 +59,11 @@ function stepFrom({ title, stage }: Capture, catalog: Catalog, { tour }: Lesson,
   return { ...fresh, ...texts, views, controls: kept, challenge, action };
 }
 
-function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalog }): ReactNode {
+function AddForm({
+  capture,
+  onClose,
+  catalog,
+}: CaptureProps & { capture: Source; catalog: Catalog }): ReactNode {
   const drafts = new Map(listDrafts(useStore(lessonWork.store)).map(([id, { lesson }]) => [id, lesson]));
   // Empty for a new lesson.
   const [draftId, setDraftId] = useState(currentDraftId() ?? '');
@@ -78,7 +91,7 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
     setDraftId(id);
     setReplaces(null);
     if (replaces !== null) setStep(fresh);
-    else if (chosen.tour !== draft.tour) update({ controls: fresh.controls });
+    else if (chosen.tour !== draft.tour) update({ controls: fresh.controls, prediction: fresh.prediction });
   }
   function add(event: SyntheticEvent): void {
     event.preventDefault();
@@ -132,6 +145,9 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
       )}
       <LineField label="Step title" value={step.title} onChange={(title) => update({ title })} />
       <TextField label="Text" value={step.text} onChange={(text) => update({ text })} />
+      {step.prediction && replaces === null && (
+        <p className="muted">The step asks: {step.prediction.prompt}</p>
+      )}
       <StageOptions stage={step} time={capture.time} onChange={update} />
       {settled && (
         <Checkbox
@@ -158,6 +174,8 @@ function AddForm({ capture, onClose, catalog }: CaptureProps & { catalog: Catalo
 export function AddToLesson(props: CaptureProps): ReactNode {
   const catalog = useCatalog();
   const capture = useSharedCapture(props.capture);
-  if (!catalog || !capture) return <p className="muted">Loading…</p>;
-  return <AddForm {...props} capture={capture} catalog={catalog} />;
+  const { value: asked, error } = useAsync('question', async () => (await props.capture.ask?.()) ?? {});
+  if (error !== undefined) throw new Error(error);
+  if (!catalog || !capture || !asked) return <p className="muted">Loading…</p>;
+  return <AddForm {...props} capture={{ ...capture, asked }} catalog={catalog} />;
 }

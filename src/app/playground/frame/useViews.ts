@@ -3,7 +3,7 @@ import { finderOf } from '../../../engine/contract/description.ts';
 import { profileOf } from '../../../engine/contract/profile.ts';
 import { programsOf } from '../../../engine/contract/program.ts';
 import { useShortcuts } from '../../common/controls/useShortcuts.ts';
-import { useController, useOptionalSession, usePlayground } from '../context.ts';
+import { useController, useIsAnswerHidden, useOptionalSession, usePlayground } from '../context.ts';
 import { lacksPanel, useHasEnvironment } from '../picture/RunView.tsx';
 import { hasStage } from '../../../document/presentation.ts';
 import { firstRunView, mainView, type Views } from '../store/views.ts';
@@ -38,8 +38,8 @@ export function useViews({ canWriteCode, shortcuts }: ViewsOptions): Views {
     .filter((name) => name === document.view.main || (isAvailable[name] ?? true));
   const keys = offered.map((main, index) => [index + 1, () => controller.setView({ main })]);
   useShortcuts(shortcuts ? Object.fromEntries(keys) : null);
-  const { hidesAnswer, main = 'network' } = document.view;
-  if (hidesAnswer && !offered.includes(main))
+  const { main = 'network' } = document.view;
+  if (useIsAnswerHidden() && !offered.includes(main))
     return { offered, main: firstRunView(catalog, document, offered) };
   return { offered, main: mainView(catalog, document, offered) };
 }

@@ -1,29 +1,58 @@
-import type { ReactNode } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useId } from 'react';
+import { useStore } from 'zustand';
+import type { Question } from '../../../content/examples/question.ts';
+import { letterOf } from '../../../teaching/lessons/lesson.ts';
 import { focusMainView } from '../../common/focus.ts';
+import { listenToClicker } from '../../common/store/clicker.ts';
+import { dismissNotice, showNotice } from '../../common/store/notices.ts';
+import { presentingStore } from '../../common/store/presentation.ts';
 import { useController } from '../context.ts';
-import { openingOf } from '../store/offScreen.ts';
-import { playsWhenOpened } from '../store/playhead.ts';
-import './result.css';
+import { showAnswer } from '../store/asking.ts';
+import { useQuestion } from './useQuestion.ts';
+import './showAnswer.css';
 
-/** Takes the headline's place while the document hides its answer. */
+const NOTICE_ID = 'guess';
+
+function wordVerdict({ options, answer }: Question, guess?: number): string {
+  const right = `${letterOf(answer)}, ${options[answer]}`;
+  if (guess === answer) return `Correct: ${right}.`;
+  return `${guess === undefined ? '' : `You chose ${letterOf(guess)}. `}The answer is ${right}.`;
+}
+
+/** Takes the headline's place while the answer is hidden: the question, its choices and a way on without a guess. */
 export function ShowAnswer(): ReactNode {
   const controller = useController();
-  function show(): void {
+  const { question, isStale } = useQuestion();
+  const promptId = useId();
+  function show(guess?: number): void {
     // The pressed button goes.
     focusMainView();
-    controller.setView({ hidesAnswer: undefined });
-    controller.afterEdits(() => {
-      const { clock, state } = controller;
-      const { document, session } = state;
-      if (session && clock.time === 0) void clock.seek(openingOf(document, session));
-      if (playsWhenOpened(document.view)) clock.play();
-    });
+    showAnswer(controller);
+    if (question && !isStale) showNotice({ id: NOTICE_ID, text: wordVerdict(question, guess) });
   }
+  useEffect(() => dismissNotice(NOTICE_ID), []);
+  const isPresenting = useStore(presentingStore);
+  const onNext = useEffectEvent(() => show());
+  useEffect(
+    () => (isPresenting ? listenToClicker((direction) => direction === 'next' && onNext()) : undefined),
+    [isPresenting],
+  );
+  const prompt = question?.prompt ?? (isStale ? 'Preparing the question…' : 'What do you expect?');
   return (
-    <p className="playground-show-answer">
-      <button type="button" className="button primary" onClick={show}>
-        Show the answer
-      </button>
-    </p>
+    <div className="playground-show-answer" role="group" aria-labelledby={promptId} aria-busy={isStale}>
+      <p id={promptId} data-stale={isStale}>
+        {prompt}
+      </p>
+      <div>
+        {question?.options.map((option, index) => (
+          <button key={index} type="button" className="button" disabled={isStale} onClick={() => show(index)}>
+            <strong>{letterOf(index)}</strong> {option}
+          </button>
+        ))}
+        <button type="button" className={question ? 'link' : 'button primary'} onClick={() => show()}>
+          Show the answer
+        </button>
+      </div>
+    </div>
   );
 }

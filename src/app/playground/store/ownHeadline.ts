@@ -5,7 +5,7 @@ import { hasReturnedTo, outdatesHeadline } from '../../../document/settle.ts';
 import { showError } from '../../common/store/errors.ts';
 import { dismissNotice, showNotice } from '../../common/store/notices.ts';
 import type { OpenOptions } from './edit.ts';
-import type { PlaygroundState } from './state.ts';
+import { isAnswerHidden, type PlaygroundState } from './state.ts';
 
 interface Playground {
   store: StoreApi<PlaygroundState>;
@@ -51,7 +51,7 @@ export function dropOutdatedHeadlines(playground: Playground): void {
       setHeadline(undefined);
       typedFor = work === previous.work ? previous.document : undefined;
       // A reader who has not seen the headline has nothing to miss.
-      if (!document.view.hidesAnswer) offerUndo(playground, previous);
+      if (!isAnswerHidden(store.getState())) offerUndo(playground, previous);
     } else if (document.view.headline || work !== previous.work || !session) {
       typedFor = undefined;
       dismissNotice(NOTICE_ID);

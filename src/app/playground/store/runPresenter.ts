@@ -3,6 +3,7 @@ import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { asGivenStart } from '../../../document/start.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
+import { canAsk, findAskingTime } from './asking.ts';
 import type { BackgroundRuns } from './backgroundRuns.ts';
 import type { OpenOptions } from './edit.ts';
 import type { KeyEvents } from './keyEvents.ts';
@@ -28,6 +29,8 @@ export interface StartOptions {
   hasGivenStart?: boolean;
   /** An embed sets it, so that its headline is about the design that its author has selected. */
   keepsSelected?: boolean;
+  /** Whether an example that opens now hides its answer. Only the page follows the switch Ask first. */
+  asksFirst?: () => boolean;
 }
 
 /** The last step of an opening or a swap: it hands open sessions to `LiveRuns`, and sets up their playback. */
@@ -54,14 +57,22 @@ export class RunPresenter {
     // These depend on the outgoing run and its clock, so they are read before either is changed.
     const wouldPlay =
       options.play ?? (isRevision ? playsWhenRevised(this.state, clock, view) : playsWhenOpened(view));
-    const plays = wouldPlay && !view.hidesAnswer;
+    const isAsking = options.isAsking ?? (isRevision ? this.state.isAsking : this.opensAsking(document));
+    const plays = wouldPlay && !view.hidesAnswer && !isAsking;
     const stillAt = plays ? undefined : chooseStill(document, clock.time, options);
     const previousRun = isRevision ? this.findPreviousRun(document) : null;
 
     clock.pause();
     const { hasGivenStart, keepsSelected } = this.start;
     const shown = hasGivenStart && !isRevision ? asGivenStart(document, keepsSelected) : document;
-    const state = { ...incoming, document: shown, previousRun, added: null, reachedDuration: false };
+    const state = {
+      ...incoming,
+      document: shown,
+      isAsking,
+      previousRun,
+      added: null,
+      reachedDuration: false,
+    };
     live.takeOver({ sessions: [session], time: 0, state }, options);
     if (!isRevision) {
       // Another document ends a drag, unless it was the dragged slider that opened the document.
@@ -69,7 +80,8 @@ export class RunPresenter {
       store.setState({ viewSpeed: 1 });
       clock.setSpeed(view.speed ?? 1);
     }
-    void clock.seek(options.time ?? view.time ?? stillAt ?? openingOf(document, session));
+    const time = options.time ?? view.time ?? stillAt ?? openingOf(document, session);
+    void clock.seek(isAsking ? findAskingTime(document, time) : time);
     keyEvents.pauseAtNext(view.pauseAt);
     if (plays) clock.play();
     if (isRevision) this.postponeIfHidden(session, clock.time);
@@ -98,6 +110,11 @@ export class RunPresenter {
     if (this.state.document.scenario.environment.id !== revised.scenario.environment.id) return null;
     const seeds = this.parts.background.store.getState().runs.at(0)?.seeds ?? [];
     return keepAsPrevious(this.state, seeds, this.state.previousRun);
+  }
+
+  private opensAsking(document: PlaygroundDocument): boolean {
+    const isExample = document.example !== undefined;
+    return isExample && this.start.asksFirst?.() === true && canAsk(this.state.catalog, document);
   }
 
   /** While no picture is on screen, as in the Scaling tab, a run is not simulated up to the playhead. */

@@ -52,6 +52,8 @@ export function findSwapTime(
   document: PlaygroundDocument,
   session: LiveSession,
 ): number {
+  // The new runs have their values from the start, and any later picture would give their result away.
+  if (start.state.isAsking) return 0;
   // If an earlier value's run ended early, it pulled the clock back. Later values return to where the drag began.
   const time = now.isAtEnd ? Math.max(start.playhead.time, now.time) : now.time;
   return swapTime(time, openingOf(document, session), document, playbackEnd(start.state, document));

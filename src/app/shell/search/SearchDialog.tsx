@@ -2,6 +2,7 @@ import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useState
 import { bringIntoView } from '../../common/hostPage.ts';
 import type { SearchItem } from './store/items.ts';
 import type { LoadedSearch } from './store/loadSearch.ts';
+import { asksFirst } from '../../common/store/askFirst.ts';
 import { closeDialog, openHelp } from '../../common/store/dialogs.ts';
 import { navigate } from '../../common/store/route.ts';
 import { Dialog } from '../../common/Dialog.tsx';
@@ -84,7 +85,7 @@ export function SearchDialog({ demosOf }: { demosOf?: string }): ReactNode {
           >
             <strong>{item.title}</strong>
             <span className="muted">{item.kind}</span>
-            <p className="muted">{item.description}</p>
+            <p className="muted">{(asksFirst() ? item.withoutFinding : undefined) ?? item.description}</p>
           </div>
         ))}
       </div>

@@ -13,7 +13,7 @@ import { headingOf } from '../../../../document/presentation.ts';
 import { followsSwitch } from '../../../../document/switches.ts';
 import { shownWordsOf, type SummaryPart } from '../../headline/store/shownWords.ts';
 import { listChanges, wordParts } from '../../picture/summary.ts';
-import type { PlaygroundState } from '../../store/state.ts';
+import { isAnswerHidden, type PlaygroundState } from '../../store/state.ts';
 
 const POLL_MS = 250;
 /**
@@ -42,7 +42,8 @@ function confirmChange(state: PlaygroundState, previous: PlaygroundState): strin
   const { catalog, document, session } = state;
   const before = previous.document;
   if (!session || !previous.session) return '';
-  if (state.opened !== previous.opened) return `Opened ${headingOf(catalog, document).title}.`;
+  if (state.opened !== previous.opened)
+    return `Opened ${headingOf(catalog, document, isAnswerHidden(state)).title}.`;
   const action = describeNewAction(state, previous, session);
   if (action) return action;
   if (document.pinned.length > before.pinned.length) return 'Run pinned.';

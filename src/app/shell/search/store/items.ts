@@ -17,6 +17,8 @@ export interface SearchItem extends Searchable {
   target: string | HelpLocation | (() => void);
   /** The family of the module whose demo it opens. */
   demoOf?: string;
+  /** Replaces a description that states a finding, while Ask first is on. */
+  withoutFinding?: string;
 }
 
 /** The lists that people look for from any page. Those of the page on screen are among its commands. */
@@ -86,6 +88,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
     ...searchableEntries(catalog).map(({ entry: { title, question, summary, hash }, ...item }) => ({
       ...item,
       description: title === question ? summary : `${summary} (${title})`,
+      withoutFinding: title === question ? '' : title,
       target: hash,
     })),
     ...COMPARISONS.map(
