@@ -15,23 +15,22 @@ import { findOptionAt } from './rows.ts';
 
 export interface RunName {
   label: string;
-  /** The differences from which the label was made, as "Fanout 3, loss 10%" is from two. None for one that was given. */
-  namedBy: readonly Difference[];
+  /** For a label that states settings and is no noun: what follows "the setup with" in a sentence. */
+  setup?: string;
   /** Set if no setting names the run, and its label only says which run it is. */
   standIn?: StandIn;
 }
 
 export const asGiven = (label: string | undefined): RunName | undefined =>
-  label === undefined ? undefined : { label, namedBy: [] };
+  label === undefined ? undefined : { label };
 
 /** A longer name of a module or a setting is shortened, if it can be. */
 export const MAX_NAME_LENGTH = 24;
 /** For the generated name of a run. The examples' own labels are as long. Names that were typed or stored stay whole. */
-export const MAX_RUN_NAME_LENGTH = 32;
+const USUAL_RUN_NAME_LENGTH = 32;
+/** For a name that needs several parts, such as a module and a setting. */
+export const MAX_RUN_NAME_LENGTH = 40;
 
-/** The names of runs that nothing tells apart. */
-export const CURRENT = 'Current';
-export const KEPT = 'Kept';
 export const EARLIER = 'Earlier settings';
 
 /** "Small world" for "Small world (Watts–Strogatz)". */
@@ -77,10 +76,7 @@ export function nameSetting(
   // A text such as a map is too long to quote.
   if (shown === undefined || (param.kind === 'text' && String(value).length > MAX_QUOTED_LENGTH))
     return label;
-  const counted =
-    param.kind === 'number' && (param.integer || label.includes(' per '))
-      ? nameCount(label, shown)
-      : undefined;
+  const counted = param.kind === 'number' ? nameCount(label, shown) : undefined;
   // Without a colon, a label that ends in a digit would run into its value.
   if (param.kind !== 'choice') return counted ?? `${label}${/\d$/.test(label) ? ':' : ''} ${shown}`;
   const whole = `${label}: ${shown}`;
@@ -97,12 +93,16 @@ function shorten(name: string, room: number): string {
   return short.length > room ? `${name.slice(0, room - 1)}…` : short;
 }
 
-/** "Fanout 3, loss 10%". Names that do not fit are counted, as in "SARSA + 2 more", since one of them may decide. */
-export function joinNames([first, ...others]: readonly string[], join = ', '): string {
+/**
+ * "Fanout 3, loss 10%". If they do not all fit, only the first few that are `needed` stay. The others are counted, as in
+ * "SARSA + 2 more", since one of them may decide.
+ */
+export function joinNames([first, ...others]: readonly string[], needed = 1, join = ', '): string {
   const all = [first, ...others.map(inSentence)];
-  if (all.join(', ').length <= MAX_RUN_NAME_LENGTH) return all.join(join);
-  const rest = others.length > 0 ? ` + ${others.length} more` : '';
-  return `${shorten(first, MAX_RUN_NAME_LENGTH - rest.length)}${rest}`;
+  const room = needed > 1 ? MAX_RUN_NAME_LENGTH : USUAL_RUN_NAME_LENGTH;
+  if (all.join(', ').length <= room) return all.join(join);
+  const rest = all.length > needed ? ` + ${all.length - needed} more` : '';
+  return `${shorten(all.slice(0, needed).join(', '), room - rest.length)}${rest}`;
 }
 
 /** Names earlier settings by what they had instead. Undefined if nothing differs. */
@@ -116,16 +116,4 @@ export function nameEarlier(
   // After Undo, it is the earlier settings that have the user's changes.
   if (differences.length > 1) return EARLIER;
   return `Before: ${inSentence(nameSetting(catalog, display, earlier, differences[0]))}`;
-}
-
-/** Undefined unless the differences come to one short name. */
-export function nameOnlyDifference(
-  catalog: Catalog,
-  display: DisplaySettings | undefined,
-  scenario: Scenario,
-  differences: readonly Difference[],
-): RunName | undefined {
-  const [label, ...others] = new Set(differences.map((one) => nameSetting(catalog, display, scenario, one)));
-  if (label === undefined || others.length > 0 || label.length > MAX_RUN_NAME_LENGTH) return undefined;
-  return { label, namedBy: differences.slice(0, 1) };
 }

@@ -31,7 +31,7 @@ describe('an author’s name for a run', () => {
 
   it('goes, with the example’s answer, while a setting that defines it is changed', () => {
     const linked = editRival(document, { 'topology.probability': 0.8 });
-    expect(runLabels(catalog, linked)).toEqual(['Sharing', 'Edge probability p 80%']);
+    expect(runLabels(catalog, linked)).toEqual(['Sharing', 'Random (Erdős–Rényi)']);
     expect(lineupOf(catalog, linked).answer).toBeUndefined();
     const restored = editRival(linked, { 'topology.probability': 0 });
     expect(runLabels(catalog, restored)).toEqual(['Sharing', 'No communication']);
@@ -93,7 +93,7 @@ describe('an author’s name for a run', () => {
   it('stays on a rival of another size when the current run gets another module', () => {
     const step = robustness.lesson.steps[0].playground!;
     const swapped = reviseDocument(catalog, step, swapDesign(catalog, step.scenario, 'centralized'));
-    expect(runLabels(catalog, swapped)).toEqual(['Centralized', 'Single agent']);
+    expect(runLabels(catalog, swapped)).toEqual(['Centralized, 7 agents', 'Single agent']);
   });
 
   it('stays on a stored run without a rival, whose user may have typed it', () => {

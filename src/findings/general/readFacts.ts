@@ -9,11 +9,9 @@ import { profileOf } from '../../engine/contract/profile.ts';
 import { agentsIn } from '../../engine/contract/share.ts';
 import { locateLastTicked, runsOf } from '../../document/designs.ts';
 import { findWorkload } from '../../document/fit.ts';
-import { familyAt } from '../../document/options.ts';
-import { findParameter, isShare, ownerOf, withLiveValues } from '../../document/parameters.ts';
+import { isShare, ownerOf, withLiveValues } from '../../document/parameters.ts';
 import { hasStage } from '../../document/presentation.ts';
 import { locateSelected } from '../../document/selectedRun.ts';
-import { joinNames, nameSetting } from '../../document/shortNames.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
 import { type Line, readFinding } from '../finding.ts';
 import { formatPlotted } from '../../document/format.ts';
@@ -109,26 +107,12 @@ function readSolved({ variant, samples }: SimulatedCurve, at: number): number | 
   return Math.max(0, Number((100 - sum(causes, ({ metric }) => means?.[metric])).toFixed(1)));
 }
 
-/**
- * What a sentence calls a design. A label that states settings becomes "the setup with…", unless it is one module or
- * option, which is a noun already.
- */
-function readName(
-  { catalog, document }: ScalingSetup,
-  { label, variant }: SimulatedCurve,
-): Pick<Design, 'label' | 'standIn' | 'isNamedBySetting'> {
-  const { scenario, commands, namedBy = [], standIn } = variant;
-  if (namedBy.length === 0) return { label, standIn };
-  if (namedBy.length > 1) {
-    const settings = withLiveValues(scenario, commands);
-    const names = namedBy.map((one) => nameSetting(catalog, document.display, settings, one));
-    return { label: joinNames(names, ' and '), isNamedBySetting: true };
-  }
-  const [{ path, missing }] = namedBy;
-  const isNoun =
-    familyAt(path) !== undefined || findParameter(catalog, scenario, path)?.param.kind === 'choice';
-  return { label, isNamedBySetting: missing !== undefined || !isNoun };
-}
+/** What a sentence calls a design. A label that states settings becomes "the setup with…". */
+const readName = ({
+  label,
+  variant: { setup, standIn },
+}: SimulatedCurve): Pick<Design, 'label' | 'standIn' | 'isNamedBySetting'> =>
+  setup === undefined ? { label, standIn } : { label: setup, isNamedBySetting: true };
 
 /** Whether lies are modelled for another design, but not for this one. */
 function escapesLies({ catalog, variants }: ScalingSetup, variant: PlannedVariant): boolean {
@@ -146,7 +130,7 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
   const violated = choice ? [] : samples.filter((one) => one.violated).map((one) => Number(one.at));
   return {
     ...lineOf(setup, curve),
-    ...readName(setup, curve),
+    ...readName(curve),
     lacks: readLacks(setup, curve),
     violations: { sizes: violated, isPartial: sample?.violated !== sample?.outcomes.length },
     cost: cost && withCosts(curve, cost.id).find(({ n }) => n === at)?.cost,

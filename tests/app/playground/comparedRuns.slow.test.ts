@@ -105,7 +105,7 @@ describe('a run that is shown alone', () => {
     await move('network.bandwidth', 1e6);
     const { document } = loadLink(encodeLink(controller.state.document));
     expect(lineupOf(catalog, document)).toMatchObject({
-      labels: ['Gossip', 'Broadcast', 'Kept: broadcast'],
+      labels: ['Gossip', 'Broadcast', 'Direct broadcast, sending limit 20 kB/s'],
       roles: ['design', 'present', 'kept'],
     });
     expect(startOf(catalog, document).protocol.id).toBe('gossip');

@@ -1,5 +1,6 @@
-import { type D3DragEvent, drag, select } from 'd3';
+import { type D3DragEvent, drag, range, select } from 'd3';
 import { type KeyboardEvent, type ReactNode, useEffect, useId, useMemo, useRef } from 'react';
+import { showNotice } from '../../common/store/notices.ts';
 import type { CellPlace } from '../../../findings/map/map.ts';
 import { describeCell } from '../../../findings/map/words.ts';
 import { clamp, type Point } from '../drawing/draw/surface.ts';
@@ -20,6 +21,8 @@ const STEPS: Partial<Record<string, CellPlace>> = {
 export interface MapHandle {
   move(place: CellPlace): void;
   release(): void;
+  /** Why the dot cannot go to a cell, if it cannot. */
+  explainRefusal?(place: CellPlace): string | undefined;
 }
 
 interface MapCellsProps {
@@ -44,11 +47,14 @@ export function MapCells({ layout, scale, dot, describedBy, handle }: MapCellsPr
   );
 
   const isDot = ({ row, column }: CellPlace): boolean => row === dot?.row && column === dot.column;
+  const isInside = ({ row, column }: CellPlace): boolean => map.cells[row]?.[column] !== undefined;
   function moveTo({ row, column }: CellPlace): void {
     const place = { row: clamp(row, 0, rows - 1), column: clamp(column, 0, columns - 1) };
-    if (!isDot(place)) handle?.move(place);
+    if (!isDot(place) && !handle?.explainRefusal?.(place)) handle?.move(place);
   }
   function jumpTo(place: CellPlace): void {
+    const text = handle?.explainRefusal?.(place);
+    if (text) return showNotice({ id: 'map cell', text });
     moveTo(place);
     handle?.release();
   }
@@ -56,7 +62,11 @@ export function MapCells({ layout, scale, dot, describedBy, handle }: MapCellsPr
     const by = STEPS[event.key];
     if (!by || event.altKey || event.metaKey) return;
     event.preventDefault();
-    jumpTo(dot ? { row: dot.row + by.row, column: dot.column + by.column } : { row: rows - 1, column: 0 });
+    if (!dot) return jumpTo({ row: rows - 1, column: 0 });
+    const ahead = range(1, rows + columns)
+      .map((steps) => ({ row: dot.row + steps * by.row, column: dot.column + steps * by.column }))
+      .filter(isInside);
+    jumpTo(ahead.find((place) => !handle?.explainRefusal?.(place)) ?? ahead.at(0) ?? dot);
   }
 
   const latest = useLatest({
