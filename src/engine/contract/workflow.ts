@@ -139,6 +139,10 @@ export interface WorkflowNode {
   accuracy?: Rate;
   /** It judges the result that it is given. A node with neither this nor an accuracy passes that result on. */
   check?: Check;
+  /** The chart has it judge work, so the table offers it a check's rates. It has no effect on a run. */
+  judges?: boolean;
+  /** The values that a log gave. They have no effect on a run. */
+  measured?: Partial<Check> & { accuracy?: Rate; retrySuccess?: number };
   /** The first rate of a check, which the editor keeps here until it has the second. It has no effect on a run. */
   draftCheck?: Partial<Check>;
   /** Default: "each". */
@@ -156,7 +160,7 @@ export interface WorkflowNode {
   price?: { input: number; output: number } | null;
   /** It calls no model, so the provider's limits do not apply. */
   tool?: boolean;
-  /** It stands for no work, as a terminal or a store does: it takes no time, never fails and counts as no call. */
+  /** It stands for no work, as a terminal or a store does: it takes no time, never fails and counts as no call. It may still have a check. */
   instant?: boolean;
   /** It runs only once each of these nodes has led to it. */
   join?: readonly string[];

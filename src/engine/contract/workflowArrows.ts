@@ -60,7 +60,7 @@ export function listInformed(nodes: Nodes, name: string): string[] {
 export const findSteered = (nodes: Nodes): Set<string> =>
   new Set(
     Object.keys(nodes)
-      .filter((name) => nodes[name].check && !nodes[name].instant)
+      .filter((name) => nodes[name].check)
       .flatMap((name) => listInformed(nodes, name))
       .filter((name) => hasVerdicts(nodes[name])),
   );

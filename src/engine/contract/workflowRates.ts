@@ -10,7 +10,7 @@ export const ONLY_ROLE = 'only:';
 export type StrongFor = StrongOption | `${typeof ONLY_ROLE}${string}`;
 
 export const hasRate = ({ accuracy, check, instant }: WorkflowNode): boolean =>
-  !instant && (accuracy !== undefined || check !== undefined);
+  check !== undefined || (!instant && accuracy !== undefined);
 
 const makesResult = ({ accuracy, instant }: WorkflowNode): boolean => !instant && accuracy !== undefined;
 

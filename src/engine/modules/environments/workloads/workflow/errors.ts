@@ -69,6 +69,8 @@ export interface Attempt {
   running: readonly number[];
   /** Whether it runs again because of a rejection. */
   isRetry: boolean;
+  /** Whether it goes on with its own earlier work, as an agent does after a tool's reply. */
+  isContinued: boolean;
 }
 
 /** Whether each copy of a node has a task of its own, with its own difficulty and its own input. */
@@ -91,11 +93,14 @@ export class OwnErrors {
   /** For each copy that runs: whether its work has an error. */
   draw(attempt: Attempt): boolean[] {
     if (this.settings.retry === 'fresh') return this.drawFirst(attempt);
-    const { node, accuracy, work, copies, running, isRetry } = attempt;
+    const { node, accuracy, work, copies, running, isRetry, isContinued } = attempt;
     const history = this.histories[node];
     if (!isRetry || !history) {
       const hasError = this.drawFirst(attempt);
-      this.histories[node] = { hasError, retries: hasError.map(() => 0) };
+      // All rounds of a loop of tools are one try, which has an error if any of them had.
+      if (history && isContinued)
+        history.hasError = hasError.map((error, copy) => error || history.hasError[copy]);
+      else this.histories[node] = { hasError, retries: hasError.map(() => 0) };
       return hasError;
     }
     const { correlation, retrySuccess } = this.settings;

@@ -6,18 +6,14 @@
  * parallel copies, waits for all of them, and then takes one of the node's branches at random.
  */
 import { hasRate, modelOf } from '../../../../contract/workflowRates.ts';
+import { type BranchCounts, countBranch, weighBranches } from './branches.ts';
 import { evaluateLaw, variationOf } from './laws.ts';
+import { START_NODE } from './loops.ts';
 import type { Settings } from './params.ts';
 import { copiesOf, type Plan, type PlannedBranch, type PlannedNode } from './plan.ts';
-import { weighBranches } from './unroll.ts';
 
 /** A workflow with more states than this (see `Recursion`) would take too long to compute. */
 const MAX_STATES = 500;
-/** The index of the node at which a run starts. It takes no time. */
-const START_NODE = 0;
-
-/** How often a run has taken each branch so far. */
-type BranchCounts = ReadonlyMap<PlannedBranch, number>;
 
 /** A recursion over the states of a run. A state is the current node and the counts of the bounded branches. */
 interface Recursion {
@@ -32,7 +28,10 @@ interface Recursion {
 export function expectedSeconds({ nodes }: Plan, settings: Settings): number {
   if (nodes.some(({ written }) => hasRate(written))) return Number.NaN;
   if (runsNodesInParallel(nodes) || hasSharedLimits(settings)) return Number.NaN;
-  const boundedBranches = nodes.flatMap(({ branches }) => branches).filter(({ atMost }) => atMost < Infinity);
+  const allBranches = nodes.flatMap(({ branches }) => branches);
+  // The mean leaves out the runs that fail, and the recursion does not.
+  if (allBranches.some(({ ends }) => ends === 'failed')) return Number.NaN;
+  const boundedBranches = allBranches.filter(({ atMost }) => atMost < Infinity);
   const stateCount = boundedBranches.reduce((states, { atMost }) => states * (atMost + 1), nodes.length);
   if (stateCount > MAX_STATES) return Number.NaN;
   const recursion: Recursion = { nodes, settings, boundedBranches, secondsByState: new Map() };
@@ -61,7 +60,8 @@ function remainingSeconds(recursion: Recursion, nodeIndex: number, taken: Branch
   for (const [i, branch] of node.branches.entries()) {
     const endsRun = branch.to.length === 0;
     if (probabilities[i] === 0 || endsRun) continue;
-    const takenAfter = new Map(taken).set(branch, (taken.get(branch) ?? 0) + 1);
+    const takenAfter = new Map(taken);
+    countBranch(takenAfter, branch);
     seconds += probabilities[i] * remainingSeconds(recursion, branch.to[0], takenAfter);
   }
   secondsByState.set(state, seconds);

@@ -9,30 +9,41 @@
 import {
   type Amount,
   END,
+  type Ending,
   MAX_CALLS,
   START,
   type Workflow,
   type WorkflowNode,
 } from '../../../../contract/workflow.ts';
 import { rejectValue } from '../../../../contract/values.ts';
-import { checkRates } from './checks.ts';
+import {
+  type Condition,
+  conditionOf,
+  findSteered,
+  listChances,
+} from '../../../../contract/workflowArrows.ts';
 import { type PlannedLaw, planLaw } from './laws.ts';
+import { boundVisits, checkCycles, linkLoops, START_NODE } from './loops.ts';
 import { assertWorkflow } from './read.ts';
 
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
-/** The index of the start, which makes no calls. */
-const START_NODE = 0;
 
 export interface PlannedBranch {
   /** Indices of the next nodes. Empty if the branch leads only to the end. */
   to: number[];
-  /** The probability of taking this branch. */
+  when: Condition;
+  ifRejected?: boolean;
+  /** The probability of taking this branch, among those that can be taken in its place. */
   p: number;
   /** How often one run may take it. A branch is unbounded if this is Infinity. */
   atMost: number;
-  /** A check's verdict decides whether it is taken, and its `p` is 0. */
-  ifRejected?: true;
+  afresh: boolean;
+  /** The branches of inner loops whose counts start afresh when this one is taken. */
+  resets: PlannedBranch[];
+  /** For used-up tries: whether it hands the job to a node that makes it anew, and does not pass on what there is. */
+  redoes: boolean;
+  ends: Ending;
 }
 
 export interface PlannedNode {
@@ -48,6 +59,8 @@ export interface PlannedNode {
   /** Indices of the nodes that it waits for. */
   join: number[];
   branches: PlannedBranch[];
+  /** Whether a check's verdict chooses among its branches. */
+  isSteered: boolean;
 }
 
 export interface Plan {
@@ -73,36 +86,60 @@ function findNode(names: readonly string[], name: string, path: string): number 
     : rejectValue(path, name, `one of the nodes ${names.slice(1).join(', ')}`);
 }
 
-/** Branches without a probability share equally what the others leave. */
-function planBranches(names: readonly string[], name: string, { next = [] }: WorkflowNode): PlannedBranch[] {
-  for (const [index, { p, ifRejected }] of next.entries())
-    if (ifRejected && p !== undefined)
-      rejectValue(`${name}.next[${index}].p`, p, 'none, because this branch has "ifRejected"');
-  const drawn = next.filter(({ ifRejected }) => !ifRejected);
+function checkBranches(name: string, { next = [] }: WorkflowNode): void {
+  for (const [index, { p, ifApproved, ifRejected, ifUsedUp }] of next.entries()) {
+    if ([ifApproved, ifRejected, ifUsedUp].filter(Boolean).length > 1)
+      throw new RangeError(
+        `${name}.next[${index}]: several conditions; expected at most one of ifApproved, ifRejected and ifUsedUp`,
+      );
+    if (ifUsedUp && p !== undefined)
+      rejectValue(`${name}.next[${index}].p`, p, 'none, because this branch has "ifUsedUp"');
+  }
+  const drawn = next.filter(({ ifUsedUp }) => !ifUsedUp);
   const statedSum = drawn.reduce((sum, { p = 0 }) => sum + p, 0);
-  const unstatedCount = drawn.filter(({ p }) => p === undefined).length;
   // A sum below 1 is an error only if no branch is left to take the rest.
-  const error = unstatedCount > 0 ? statedSum - 1 : Math.abs(statedSum - 1);
+  const error = drawn.some(({ p }) => p === undefined) ? statedSum - 1 : Math.abs(statedSum - 1);
   if (drawn.length > 0 && error > PROBABILITY_TOLERANCE + 1e-9)
     rejectValue(`${name}.next`, Number(statedSum.toPrecision(3)), 'probabilities that sum to 1');
-  const equalShare = Math.max(0, 1 - statedSum) / unstatedCount;
-  return next.map(({ to, p = equalShare, atMost = Infinity, ifRejected }, index) => ({
-    to: [...new Set(to)]
+}
+
+function planBranches(
+  names: readonly string[],
+  name: string,
+  node: WorkflowNode,
+  isSteered: boolean,
+): PlannedBranch[] {
+  checkBranches(name, node);
+  const chances = listChances(node, isSteered);
+  return (node.next ?? []).map((branch, index) => ({
+    to: [...new Set(branch.to)]
       .filter((target) => target !== END)
       .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
-    p,
-    atMost,
-    ...(ifRejected && { p: 0, ifRejected }),
+    when: conditionOf(node, branch),
+    ifRejected: branch.ifRejected,
+    p: chances[index],
+    atMost: branch.atMost ?? Infinity,
+    afresh: branch.afresh ?? false,
+    resets: [],
+    redoes: false,
+    ends: branch.ends ?? 'done',
   }));
 }
 
-/** An instant node is a tool that takes no time and cannot fail, whatever numbers it has. */
-function withoutWork({ join, next, assumed }: WorkflowNode): WorkflowNode {
-  return { instant: true, tool: true, failure: { p: 0 }, join, next, assumed };
+/** An instant node is a tool that takes no time and cannot fail, whatever numbers it has. It makes no result. */
+function withoutWork({ check, join, meeting, next, assumed }: WorkflowNode): WorkflowNode {
+  return { instant: true, tool: true, failure: { p: 0 }, check, join, meeting, next, assumed };
 }
 
-function planNode(names: readonly string[], name: string, node: WorkflowNode): PlannedNode {
+function planNode(
+  names: readonly string[],
+  name: string,
+  node: WorkflowNode,
+  isSteered: boolean,
+): PlannedNode {
   const written = node.instant ? withoutWork(node) : node;
+  if (written.check && written.accuracy !== undefined)
+    rejectValue(`${name}.accuracy`, written.accuracy, 'none, because this node has a check');
   // `own` lists the call's own token counts on which the field may depend.
   const planField = (
     field: string,
@@ -129,7 +166,8 @@ function planNode(names: readonly string[], name: string, node: WorkflowNode): P
     join: [...new Set(join)].map((source) =>
       source === START ? START_NODE : findNode(names, source, `${name}.join`),
     ),
-    branches: planBranches(names, name, written),
+    branches: planBranches(names, name, written, isSteered),
+    isSteered,
   };
 }
 
@@ -138,47 +176,6 @@ function checkJoins(nodes: readonly PlannedNode[]): void {
     for (const source of join)
       if (!nodes[source].branches.some(({ to }) => to.includes(index)))
         rejectValue(`${name}.join`, nodes[source].name, `a node that has "${name}" in its next`);
-}
-
-export const unboundedTargets = ({ branches }: PlannedNode): number[] =>
-  branches.flatMap(({ to, atMost }) => (atMost === Infinity ? to : []));
-
-/** Refuses a cycle of unbounded branches, by depth-first search. */
-function checkCycles(nodes: readonly PlannedNode[]): void {
-  const cleared = new Set<number>();
-  function visit(node: number, path: readonly number[]): void {
-    if (cleared.has(node)) return;
-    if (path.includes(node)) {
-      const cycle = [...path.slice(path.indexOf(node)), node].map((index) => nodes[index].name);
-      throw new RangeError(
-        `the cycle ${cycle.join(' → ')} has no bound; expected "atMost" on one of its branches`,
-      );
-    }
-    for (const target of unboundedTargets(nodes[node])) visit(target, [...path, node]);
-    cleared.add(node);
-  }
-  for (const node of nodes.keys()) visit(node, []);
-}
-
-/**
- * An upper bound on each node's visits in one run. A walk begins at the start, and again at every use of a
- * bounded branch, and follows all unbounded branches at once. Those have no cycle, so it ends.
- */
-function boundVisits(nodes: readonly PlannedNode[]): number[] {
-  const targets = nodes.map((node) => [...new Set(unboundedTargets(node))]);
-  const walksFrom = nodes.map((_, node): number => (node === START_NODE ? 1 : 0));
-  for (const { to, atMost } of nodes.flatMap(({ branches }) => branches))
-    if (atMost < Infinity) for (const node of to) walksFrom[node] += atMost;
-  const visits = nodes.map(() => 0);
-  for (const [origin, walks] of walksFrom.entries()) {
-    if (walks === 0) continue;
-    let frontier = [origin];
-    while (frontier.length > 0) {
-      for (const node of frontier) visits[node] += walks;
-      frontier = [...new Set(frontier.flatMap((node) => targets[node]))];
-    }
-  }
-  return visits;
 }
 
 /** An upper bound on the calls of one run, without retries. */
@@ -200,10 +197,11 @@ export function checkSize(plan: Plan, width: number): void {
 export function planWorkflow(json: unknown): Plan {
   assertWorkflow(json);
   const names = [START, ...Object.keys(json.nodes).filter((name) => name !== START)];
-  const nodes = names.map((name) => planNode(names, name, json.nodes[name]));
+  const steered = findSteered(json.nodes);
+  const nodes = names.map((name) => planNode(names, name, json.nodes[name], steered.has(name)));
   checkJoins(nodes);
   checkCycles(nodes);
-  checkRates(nodes);
+  linkLoops(nodes);
   const plan = { workflow: json, nodes, maxVisits: boundVisits(nodes) };
   checkSize(plan, 1);
   return Object.freeze(plan);

@@ -9,20 +9,24 @@ import { checkValue, isObject, type JsonObject, rejectValue } from '../../../../
 import {
   assumableFields,
   END,
+  endings,
   MAX_ATTEMPTS,
   MAX_CALLS,
   MAX_COPIES,
   MAX_NAME_LENGTH,
   MAX_NODES,
+  meetings,
   models,
   restrictableSettings,
   START,
+  topics,
   type Workflow,
   works,
 } from '../../../../contract/workflow.ts';
 
 const MAX_AMOUNT = 1e9;
 const MAX_VARIATION = 3;
+const MAX_TEXT_LENGTH = 500;
 
 /** Throws a RangeError that names `path` if the value is invalid. */
 type Check = (value: unknown, path: string) => void;
@@ -73,12 +77,21 @@ const name: Check = (value, path) => {
     rejectValue(path, value, `a name of 1 to ${MAX_NAME_LENGTH} characters`);
 };
 
+const text: Check = (value, path) => {
+  if (typeof value !== 'string' || value.length > MAX_TEXT_LENGTH)
+    rejectValue(path, value, `a text of at most ${MAX_TEXT_LENGTH} characters`);
+};
+
+const recordOf =
+  (check: Check): Check =>
+  (value, path) => {
+    if (!isObject(value)) rejectValue(path, value, 'an object');
+    for (const [key, item] of Object.entries(value)) check(item, `${path}.${key}`);
+  };
+
 const law = objectOf({
   base: signed,
-  per(value, path) {
-    if (!isObject(value)) rejectValue(path, value, 'an object');
-    for (const [term, coefficient] of Object.entries(value)) signed(coefficient, `${path}.${term}`);
-  },
+  per: recordOf(signed),
   noise: listOf(signed),
   relative: oneOf(true, false),
   noiseByRun: listOf(listOf(signed)),
@@ -94,8 +107,14 @@ const next = listOf(
       to: listOf(name, 1),
       p: probability,
       atMost: integerIn(0, MAX_CALLS),
+      afresh: oneOf(true, false),
+      ifApproved: oneOf(true, false),
       ifRejected: oneOf(true, false),
+      ifUsedUp: oneOf(true, false),
+      ends: oneOf(...endings),
       label: name,
+      labels: recordOf(name),
+      added: oneOf(true, false),
     },
     'to',
   ),
@@ -134,11 +153,17 @@ const node = objectOf({
   tool: oneOf(true, false),
   instant: oneOf(true, false),
   join: listOf(name),
+  meeting: oneOf(...meetings),
   next,
   optional: listOf(name),
   assumed,
+  ask: listOf(oneOf(...topics)),
+  id: text,
+  label: text,
   accuracy: rate,
   check: objectOf({ catches: rate, falseRejections: rate }, 'catches', 'falseRejections'),
+  judges: oneOf(true, false),
+  measured: objectOf({ accuracy: rate, catches: rate, falseRejections: rate, retrySuccess: probability }),
   draftCheck: objectOf({ catches: rate, falseRejections: rate }),
   work: oneOf(...works),
   model: oneOf(...models),

@@ -2,12 +2,22 @@
  * Whether the results of one run are right. A node with an `accuracy` makes a result, one with a `check` judges it, and
  * any other passes it on. A result has a part for each of its maker's copies. A visit is one execution of a node.
  */
-import type { Check, Rate, Work } from '../../../../contract/workflow.ts';
+import type { Check, Ending, Rate } from '../../../../contract/workflow.ts';
 import { hasSeparateTasks, modelOf, rateOf } from '../../../../contract/workflowRates.ts';
 import { drawErrors, hasOwnTasks, OwnErrors } from './errors.ts';
 import { Luck } from './luck.ts';
 import type { Settings } from './params.ts';
-import type { Plan } from './plan.ts';
+import {
+  createPart,
+  type Given,
+  isMajority,
+  isWrong,
+  listWrongTasks,
+  merge,
+  type Part,
+  type Result,
+} from './parts.ts';
+import type { Plan, PlannedBranch } from './plan.ts';
 
 /** A run that is not right has either passed its checks, or was still rejected when it ended. */
 export type Outcome = 'right' | 'unnoticed' | 'rejected';
@@ -25,58 +35,22 @@ export interface Verdict {
   rejects?: number;
 }
 
-interface Part {
-  isWrong: boolean;
-  /** The nodes that have approved it, and so do not judge it again. */
-  approvedBy: number[];
+interface PathEnd {
+  isLast: boolean;
+  ends: Ending;
 }
 
-interface Result {
-  /** The node that made it. Undefined for the start, and where several results have met. */
-  maker: number | undefined;
-  work: Work;
-  parts: readonly Part[];
-  /** Whether its maker was given a wrong result: one entry, or one for each of several separate tasks. */
-  wrongInputs: readonly boolean[];
-  /** The visits that have sent it back, and whose nodes it has not reached again. */
-  sentBackBy: readonly number[];
-  /** The parts that a check has rejected. */
-  rejected: readonly Part[];
-  /** It has taken a branch for rejections, and no node has redone or judged it since. */
-  isSentBack: boolean;
-}
-
-const createResult = (
-  maker: Result['maker'],
-  work: Work,
-  parts: readonly Part[],
-  wrongInputs: Result['wrongInputs'],
-  sentBackBy: Result['sentBackBy'],
-): Result => ({ maker, work, parts, wrongInputs, sentBackBy, rejected: [], isSentBack: false });
-
-const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
-
-/** Of alternatives that no check has chosen from, the first counts. */
-const isWrong = ({ work, parts }: Result): boolean =>
-  work === 'best' ? parts[0].isWrong : parts.some((part) => part.isWrong);
-
-const listWrongTasks = (result: Result): boolean[] =>
-  result.work === 'each' ? result.parts.map((part) => part.isWrong) : [isWrong(result)];
-
-/** Paths that carry the same parts keep them. Different results become one, which needs them all to be right. */
-function merge(results: readonly Result[]): Result {
-  const [first] = results;
-  if (results.length === 1) return first;
-  const isSentBack = results.some((result) => result.isSentBack);
-  const rejected = [...new Set(results.flatMap((result) => result.rejected))];
-  const sentBackBy = [...new Set(results.flatMap((result) => result.sentBackBy))];
-  if (results.every(({ parts }) => parts === first.parts))
-    return { ...first, rejected, isSentBack, sentBackBy };
-  const parts = [createPart(results.some(isWrong))];
-  const hasWrongInput = results.some(({ wrongInputs }) => wrongInputs.includes(true));
-  const merged = createResult(undefined, 'each', parts, [hasWrongInput], sentBackBy);
-  return { ...merged, rejected: rejected.length > 0 ? parts : [], isSentBack };
-}
+/** What the start gives the first nodes. */
+const createRequest = (): Result => ({
+  maker: undefined,
+  makers: [],
+  work: 'each',
+  parts: [createPart(false)],
+  given: { wrongInputs: [false], makers: [] },
+  sentBackBy: [],
+  rejected: [],
+  isSentBack: false,
+});
 
 /** It has random streams of its own, so a run's times and branches are drawn as they are without rates. */
 export class Results {
@@ -86,9 +60,12 @@ export class Results {
   private readonly luck: Luck;
   private readonly errors: OwnErrors;
   /** By visit. The first is the start's. */
-  private readonly results: Result[] = [createResult(undefined, 'each', [createPart(false)], [false], [])];
+  private readonly results: Result[] = [createRequest()];
   /** By visit: its node. */
   private readonly visited: number[] = [0];
+  /** By visit: how often the run had sent work back by then. */
+  private readonly rounds: number[] = [0];
+  private round = 0;
   /** By node. */
   private readonly latest: (Result | undefined)[] = [];
   private hasRunOutOfRetries = false;
@@ -104,24 +81,30 @@ export class Results {
 
   /** Draws the result of the next visit, to which the visits `sources` have led. */
   visit(node: number, sources: readonly number[], copies: number): Verdict {
-    const { written, join } = this.plan.nodes[node];
-    const input = this.gatherInput(sources, join);
+    const { written } = this.plan.nodes[node];
+    const input = this.gatherInput(node, sources);
     if (written.accuracy !== undefined) return this.make(node, written.accuracy, input, copies);
     if (written.check) return this.judge(node, written.check, input);
     this.record(node, input);
     return {};
   }
 
-  private gatherInput(sources: readonly number[], join: readonly number[]): Result {
+  private gatherInput(node: number, sources: readonly number[]): Result {
+    const { written, join } = this.plan.nodes[node];
     if (sources.length === 1 && join.length === 0) return this.results[sources[0]];
     // If only one of a join's paths was redone, the others still contribute their earlier results.
-    const joined = join.flatMap((source) => this.latest[source] ?? []);
-    return merge([...new Set([...sources.map((source) => this.results[source]), ...joined])]);
+    const absent = join.filter((source) => sources.every((visit) => this.visited[visit] !== source));
+    const results = [
+      ...sources.map((visit) => this.results[visit]),
+      ...absent.flatMap((source) => this.latest[source] ?? []),
+    ];
+    return merge(results, written.meeting ?? 'all', () => this.luck.uniform(2 * node + 1));
   }
 
   private record(node: number, result: Result): void {
     this.results.push(result);
     this.visited.push(node);
+    this.rounds.push(this.round);
     this.latest[node] = result;
   }
 
@@ -130,11 +113,20 @@ export class Results {
     return rateOf(rate, modelOf(name, written, this.settings.strongFor));
   }
 
+  /** A result that already contains the node's work has come round a loop, so the node was given something earlier. */
+  private findGiven(node: number, input: Result): Given {
+    if (input.makers.includes(node)) return (this.latest[node] ?? input).given;
+    return input.isSentBack ? input.given : { wrongInputs: listWrongTasks(input), makers: input.makers };
+  }
+
   private make(node: number, accuracy: Rate, input: Result, copies: number): Verdict {
     const { written } = this.plan.nodes[node];
     const { work = 'each' } = written;
+    const given = this.findGiven(node, input);
     // Rework starts from the node's earlier input, and not from the rejected result.
-    const wrongInputs = input.isSentBack ? (this.latest[node] ?? input).wrongInputs : listWrongTasks(input);
+    const wrongInputs = input.isSentBack ? given.wrongInputs : listWrongTasks(input);
+    const earlier = input.isSentBack ? given.makers : input.makers;
+    const isContinued = earlier.includes(node);
     const hasWrongInput = wrongInputs.includes(true);
     const isPaired = hasOwnTasks(work, copies, this.settings) && wrongInputs.length === copies;
     const keepsParts = input.isSentBack && input.maker === node && (work === 'each' || work === 'total');
@@ -150,6 +142,7 @@ export class Results {
       copies,
       running,
       isRetry,
+      isContinued,
     });
     const made = new Map<number, boolean>();
     let parts = keepsParts ? input.parts.slice() : [];
@@ -158,11 +151,20 @@ export class Results {
       made.set(copy, parts[copy].isWrong);
     }
     if (hasSeparateTasks(written)) this.tasks = parts;
-    if (work === 'vote') {
-      const lead = copies - 2 * parts.filter((part) => part.isWrong).length;
-      parts = [createPart(lead < 0 || (lead === 0 && this.luck.uniform(2 * node + 1) < 0.5))];
-    }
-    this.record(node, createResult(node, work, parts, wrongInputs, input.sentBackBy));
+    if (work === 'vote')
+      parts = [createPart(isMajority([...made.values()], () => this.luck.uniform(2 * node + 1)))];
+    const makers = isContinued ? earlier : [...earlier, node];
+    const { sentBackBy } = input;
+    this.record(node, {
+      maker: node,
+      makers,
+      work,
+      parts,
+      given,
+      sentBackBy,
+      rejected: [],
+      isSentBack: false,
+    });
     return { made };
   }
 
@@ -182,31 +184,36 @@ export class Results {
       else if (!rejected.includes(part)) rejected.push(part);
     }
     const chosen = work === 'best' && parts.find((part) => !rejected.includes(part));
-    const judged = createResult(
-      input.maker,
-      work,
-      chosen ? [chosen] : parts,
-      input.wrongInputs,
-      input.sentBackBy,
-    );
-    if (!chosen) judged.rejected = rejected;
+    const judged = {
+      ...input,
+      parts: chosen ? [chosen] : parts,
+      rejected: chosen ? [] : rejected,
+      isSentBack: false,
+    };
     this.record(node, judged);
     return { rejects: judged.rejected.length };
   }
 
-  /** Whether a visit takes its branch for rejections. Once that is used up, the run goes on with what it has. */
-  sendsBack(visit: number, hasRetry: boolean): boolean {
+  /** Whether a visit holds a rejection that no branch has acted on. */
+  isRejected(visit: number): boolean {
+    const { rejected, isSentBack } = this.results[visit];
+    return rejected.length > 0 && !isSentBack;
+  }
+
+  /** Records the branch that a visit has taken, if it had one. `isRejected` is the verdict that has steered it. */
+  follow(visit: number, branch: PlannedBranch | undefined, isRejected: boolean): void {
+    // Rejected work without a branch to take has given up.
+    const when = branch?.when ?? (isRejected ? 'rejected' : 'always');
     const result = this.results[visit];
-    if (result.isSentBack) return false;
+    if (when === 'always' || (result.isSentBack && when !== 'usedUp')) return;
+    this.hasRunOutOfRetries ||= when === 'usedUp' || (isRejected && when === 'approved');
     const sentBackBy = result.sentBackBy.filter((sender) => this.visited[sender] !== this.visited[visit]);
-    const isRejected = result.rejected.length > 0;
-    this.results[visit] =
-      isRejected && hasRetry
-        ? { ...result, isSentBack: true, sentBackBy: [...sentBackBy, visit] }
-        : { ...result, rejected: [], sentBackBy };
-    if (!isRejected) return false;
-    this.hasRunOutOfRetries ||= !hasRetry;
-    return hasRetry;
+    if (when === 'rejected' || branch?.redoes) {
+      // A rejection by chance names no part, and so concerns them all.
+      const rejected = result.rejected.length > 0 ? result.rejected : result.parts;
+      this.results[visit] = { ...result, rejected, isSentBack: true, sentBackBy: [...sentBackBy, visit] };
+      this.round++;
+    } else this.results[visit] = { ...result, rejected: [], isSentBack: false, sentBackBy };
   }
 
   /** Of the separate tasks, as the last node that had them left them. */
@@ -214,9 +221,19 @@ export class Results {
     return { all: this.tasks.length, right: this.tasks.filter((part) => !part.isWrong).length };
   }
 
+  /** The results at the ends of the paths, without those that were set aside, or that rework has replaced. */
+  private listFinal(visits: readonly PathEnd[]): Result[] {
+    const last = [...visits.keys()].filter((visit) => visits[visit].isLast);
+    const isReplaced = (visit: number): boolean =>
+      this.rounds[visit] < this.rounds[this.visited.lastIndexOf(this.visited[visit])];
+    const final = last.filter((visit) => visits[visit].ends !== 'aside' && !isReplaced(visit));
+    // If everything was set aside, the run is judged by what it stored last.
+    return (final.length > 0 ? final : last.slice(-1)).map((visit) => this.results[visit]);
+  }
+
   /** A run that ends on a branch for rejections has given up. */
-  outcome(visits: readonly { isLast: boolean }[]): Outcome {
-    const last = this.results.filter((_, visit) => visits[visit].isLast);
+  outcome(visits: readonly PathEnd[]): Outcome {
+    const last = this.listFinal(visits);
     if (last.some(({ isSentBack }) => isSentBack)) return 'rejected';
     if (last.length > 0 && !last.some(isWrong)) return 'right';
     return this.hasRunOutOfRetries || last.some(({ rejected }) => rejected.length > 0)

@@ -16,9 +16,9 @@ export interface Run extends Unrolled, Execution {
   /** NaN if the price of one of them is unknown. */
   dollars: number;
   hasFailed: boolean;
-  /** Absent if no node has an accuracy, or if a call failed the run. */
+  /** Absent if no node has an accuracy, or if the run has failed. */
   outcome?: Outcome;
-  /** Absent in a workflow without rates. None is right in a run that a call failed. */
+  /** Absent in a workflow without rates. None is right in a run that has failed. */
   tasks?: TaskCounts;
 }
 
@@ -49,7 +49,7 @@ export function simulateRun(plan: Plan, settings: Settings, seed: number, serial
   }
   // A spread in the middle of an object is slow, and a curve takes over ten thousand runs.
   const { seconds, spans, readyAt, endedAt, blockers, lastVisit, failure } = execution;
-  const hasFailed = failure !== null;
+  const hasFailed = failure !== null || visits.some(({ ends }) => ends === 'failed');
   const dollars = cost / TOKENS_PER_PRICE;
   const run: Run = {
     visits,

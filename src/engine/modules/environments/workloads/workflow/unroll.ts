@@ -3,11 +3,13 @@
  * with noise, for a call's tokens or time. A node's `written` is its definition in the workflow's JSON.
  */
 import type { Chance } from '../../../../contract/chance.ts';
-import { DEFAULT_ATTEMPTS } from '../../../../contract/workflow.ts';
+import { DEFAULT_ATTEMPTS, type Ending } from '../../../../contract/workflow.ts';
 import { modelOf } from '../../../../contract/workflowRates.ts';
+import { type BranchCounts, countBranch, drawBranch } from './branches.ts';
 import { drawLaw, type Inputs, type PlannedLaw } from './laws.ts';
+import { reachFrom, unboundedTargets } from './loops.ts';
 import type { Settings } from './params.ts';
-import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, unboundedTargets } from './plan.ts';
+import { copiesOf, type Plan, type PlannedNode } from './plan.ts';
 import type { Results, Verdict } from './results.ts';
 import { presetOf } from './server.ts';
 
@@ -47,6 +49,8 @@ export interface Visit {
   verdict?: Verdict;
   /** Whether the branch that it took leads to no other node. */
   isLast: boolean;
+  /** How that branch ends. */
+  ends: Ending;
 }
 
 export interface Unrolled {
@@ -91,58 +95,6 @@ function drawCall(
   return { visit, copy, input, output, seconds, failures, isExhausted: failures.length === attempts };
 }
 
-/** The probabilities of a node's branches, given how often each has been taken. All are 0 if none is left. */
-export function weighBranches(
-  { branches }: PlannedNode,
-  taken: ReadonlyMap<PlannedBranch, number>,
-): number[] {
-  const isOpen = branches.map((branch) => !branch.ifRejected && (taken.get(branch) ?? 0) < branch.atMost);
-  const hasChance = branches.some(({ p }, index) => isOpen[index] && p > 0);
-  // If only branches of probability 0 are left, they are equally likely.
-  const weights = branches.map(({ p }, index) => {
-    if (!isOpen[index]) return 0;
-    return hasChance ? p : 1;
-  });
-  const total = weights.reduce((sum, weight) => sum + weight, 0);
-  return total > 0 ? weights.map((weight) => weight / total) : weights;
-}
-
-/** Draws one of the node's branches, counts it in `taken`, and returns the nodes that it leads to. */
-function drawTargets(
-  node: PlannedNode,
-  taken: Map<PlannedBranch, number>,
-  chance: Chance,
-): readonly number[] {
-  const weights = weighBranches(node, taken);
-  if (!weights.some((weight) => weight > 0)) return [];
-  const branch = node.branches[weights.length === 1 ? 0 : chance.categorical(weights)];
-  taken.set(branch, (taken.get(branch) ?? 0) + 1);
-  return branch.to;
-}
-
-/** The node's branch for rejections, counted in `taken`, if the visit takes it. */
-function takeRejection(
-  { branches }: PlannedNode,
-  taken: Map<PlannedBranch, number>,
-  results: Results,
-  visit: number,
-): PlannedBranch | undefined {
-  const branch = branches.find(({ ifRejected }) => ifRejected);
-  if (!branch) return undefined;
-  const uses = taken.get(branch) ?? 0;
-  if (!results.sendsBack(visit, uses < branch.atMost)) return undefined;
-  taken.set(branch, uses + 1);
-  return branch;
-}
-
-/** The nodes that can follow `pending` without another round of a loop. */
-function findAhead(nodes: readonly PlannedNode[], pending: readonly number[]): Set<number> {
-  const ahead = new Set(pending.flatMap((node) => unboundedTargets(nodes[node])));
-  // Iterating over a set also visits what is added to it, so this follows every path to its end.
-  for (const node of ahead) for (const target of unboundedTargets(nodes[node])) ahead.add(target);
-  return ahead;
-}
-
 /** The nodes that run in the next step, each with the visits that triggered it. */
 type Triggered = Map<number, number[]>;
 
@@ -174,7 +126,11 @@ function arriveAtJoin(
  * can reach any more.
  */
 function releaseJoins(nodes: readonly PlannedNode[], waiting: WaitingJoins, triggered: Triggered): void {
-  const ahead = findAhead(nodes, [...triggered.keys(), ...waiting.keys()]);
+  const pending = [...triggered.keys(), ...waiting.keys()];
+  const ahead = reachFrom(
+    nodes,
+    pending.flatMap((node) => unboundedTargets(nodes[node])),
+  );
   for (const [node, arrived] of waiting) {
     if (ahead.has(node)) continue;
     trigger(triggered, node, [...arrived.values()]);
@@ -191,14 +147,14 @@ export function unroll(
 ): Unrolled {
   const { width } = settings;
   const visits: Visit[] = [
-    { node: 0, sources: [], needs: [], repeat: 0, firstCall: 0, copies: 0, isLast: false },
+    { node: 0, sources: [], needs: [], repeat: 0, firstCall: 0, copies: 0, isLast: false, ends: 'done' },
   ];
   const calls: Call[] = [];
   // By node: the output tokens of its latest visit, the same for each copy, and its number of visits.
   const outputs = nodes.map(() => 0);
   const outputsByCopy = nodes.map((): number[] => []);
   const visitCounts = nodes.map(() => 0);
-  const taken = new Map<PlannedBranch, number>();
+  const taken: BranchCounts = new Map();
   const waitingJoins: WaitingJoins = new Map();
   // What the laws can refer to. `recordedRun`, from 0 to 1, picks the recorded run whose noise they draw from.
   const inputs = { width, input: 0, output: 0, outputs, recordedRun: chance.at(BRANCH_STREAM).uniform() };
@@ -212,7 +168,16 @@ export function unroll(
     // Unless the schedule is eager, a visit waits for the whole previous step.
     const needs = workflow.schedule === 'eager' ? sources : previousStep;
     const repeat = visitCounts[node]++;
-    visits.push({ node, sources, needs, repeat, firstCall: calls.length, copies, isLast: false });
+    visits.push({
+      node,
+      sources,
+      needs,
+      repeat,
+      firstCall: calls.length,
+      copies,
+      isLast: false,
+      ends: 'done',
+    });
     if (verdict) visits[visit].verdict = verdict;
     for (let copy = 0; copy < allCopies; copy++)
       if (copies === allCopies || verdict?.made?.has(copy))
@@ -227,8 +192,12 @@ export function unroll(
     for (let call = firstCall; call < firstCall + copies; call++)
       outputsByCopy[node][calls[call].copy] = calls[call].output;
     outputs[node] = outputsByCopy[node].reduce((sum, output) => sum + output, 0);
-    const rejection = results && takeRejection(nodes[node], taken, results, visit);
-    const targets = rejection?.to ?? drawTargets(nodes[node], taken, chance.at(BRANCH_STREAM));
+    const isRejected = nodes[node].isSteered && results?.isRejected(visit) === true;
+    const branch = drawBranch(nodes[node], taken, isRejected, chance.at(BRANCH_STREAM));
+    if (branch) countBranch(taken, branch);
+    results?.follow(visit, branch, isRejected);
+    const targets = branch?.to ?? [];
+    visits[visit].ends = branch?.ends ?? 'done';
     visits[visit].isLast = targets.length === 0;
     for (const target of targets) {
       const { join } = nodes[target];

@@ -252,11 +252,9 @@ describe('a rate', () => {
     [{ accuracy: { cheap: -1 } }, 'b.accuracy.cheap: -1'],
     [{ accuracy: {} }, 'expected a rate for "cheap", for "strong" or for both'],
     [{ check: { catches: 0.5 } as never, next: [back] }, 'b.check.falseRejections'],
-    [{ check }, 'b.check: its rejections lead nowhere'],
     [{ check, accuracy: 0.5, next: [back] }, 'b.accuracy: 0.5; expected none'],
-    [{ next: [back] }, 'b.next: a branch has "ifRejected", but nothing is checked'],
-    [{ check, next: [back, back] }, 'b.next: several branches'],
-    [{ check, next: [{ ...back, p: 0.5 }] }, 'b.next[0].p: 0.5; expected none'],
+    [{ check, next: [{ ...back, ifApproved: true }] }, 'b.next[0]: several conditions'],
+    [{ check, next: [back, { to: ['end'], ifUsedUp: true, p: 0.5 }] }, 'b.next[1].p: 0.5; expected none'],
   ])('is refused in %j', (b, message) => {
     expect(() => planWorkflow(workflowOf({ a: { accuracy: 0.5, next: to('b') }, b }))).toThrow(message);
   });

@@ -1,0 +1,93 @@
+/** A result with its parts, and what becomes of several results where their paths meet. */
+import type { Meeting, Work } from '../../../../contract/workflow.ts';
+
+export interface Part {
+  isWrong: boolean;
+  /** The nodes that have approved it, and so do not judge it again. */
+  approvedBy: number[];
+}
+
+/** What a node was given before it began on a result. Rework starts from there. */
+export interface Given {
+  /** Whether it was wrong: one entry, or one for each of several separate tasks. */
+  wrongInputs: readonly boolean[];
+  /** The nodes whose work it contains. */
+  makers: readonly number[];
+}
+
+export interface Result {
+  /** The node that made it. Undefined for the start, and where several results have met. */
+  maker: number | undefined;
+  /** The nodes whose work it contains. */
+  makers: readonly number[];
+  work: Work;
+  parts: readonly Part[];
+  given: Given;
+  /** The visits that have sent it back, and whose nodes it has not reached again. */
+  sentBackBy: readonly number[];
+  /** The parts that a check has rejected. */
+  rejected: readonly Part[];
+  /** It has taken a branch for rejections, and no node has redone or judged it since. */
+  isSentBack: boolean;
+}
+
+export const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
+
+/** Of alternatives that no check has chosen from, the first counts. */
+export const isWrong = ({ work, parts }: Result): boolean =>
+  work === 'best' ? parts[0].isWrong : parts.some((part) => part.isWrong);
+
+export const listWrongTasks = (result: Result): boolean[] =>
+  result.work === 'each' ? result.parts.map((part) => part.isWrong) : [isWrong(result)];
+
+/** Whether most of the votes are true. A coin breaks a tie. */
+export function isMajority(votes: readonly boolean[], uniform: () => number): boolean {
+  const lead = 2 * votes.filter(Boolean).length - votes.length;
+  return lead > 0 || (lead === 0 && uniform() < 0.5);
+}
+
+/** The parts of the result that different results become. */
+function meet(results: readonly Result[], meeting: Meeting, uniform: () => number): Part[] {
+  const errors = results.map(isWrong);
+  if (meeting === 'all') return [createPart(errors.includes(true))];
+  if (meeting === 'majority') return [createPart(isMajority(errors, uniform))];
+  // A check takes the first that it approves, and the order in which a chart lists its paths must not matter.
+  const shuffled: Part[] = [];
+  for (const error of errors)
+    shuffled.splice(Math.floor(uniform() * (shuffled.length + 1)), 0, createPart(error));
+  return shuffled;
+}
+
+const unite = <T>(lists: readonly (readonly T[])[]): T[] => [...new Set(lists.flat())];
+
+/** Paths that carry the same parts keep them, and only their verdicts meet. Different results become one. */
+export function merge(results: readonly Result[], meeting: Meeting, uniform: () => number): Result {
+  const [first] = results;
+  if (results.length === 1) return first;
+  const isSentBack = results.some((result) => result.isSentBack);
+  const rejected = unite(results.map((result) => result.rejected));
+  const sentBackBy = unite(results.map((result) => result.sentBackBy));
+  if (results.every(({ parts }) => parts === first.parts)) {
+    const stands = (part: Part): boolean =>
+      meeting !== 'majority' ||
+      isMajority(
+        results.map((result) => result.rejected.includes(part)),
+        uniform,
+      );
+    return { ...first, rejected: rejected.filter(stands), isSentBack, sentBackBy };
+  }
+  const parts = meet(results, meeting, uniform);
+  return {
+    maker: undefined,
+    makers: unite(results.map(({ makers }) => makers)),
+    work: meeting === 'pick' ? 'best' : 'each',
+    parts,
+    given: {
+      wrongInputs: [results.some(({ given }) => given.wrongInputs.includes(true))],
+      makers: unite(results.map(({ given }) => given.makers)),
+    },
+    sentBackBy,
+    rejected: rejected.length > 0 && meeting === 'all' ? parts : [],
+    isSentBack,
+  };
+}
