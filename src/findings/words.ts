@@ -13,6 +13,7 @@ import { runsOf } from '../document/designs.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
 import { locateSelected } from '../document/selectedRun.ts';
+import type { AnswerCurve } from './answer.ts';
 import { wordContest } from './general/contestWords.ts';
 import { wordGeneral } from './general/headline.ts';
 import type { ScalingSetup } from './points/setup.ts';
@@ -141,11 +142,15 @@ export function wordFinding(
 export const hasGeneralWords = (setup: ScalingSetup): boolean =>
   singlesOutRun(setup) || !lineupOf(setup.catalog, setup.document).answer?.word;
 
-/** The size that the headline of these curves names, for their chart to mark. Undefined until all are final. */
-export const findNamedSize = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): number | undefined =>
-  curves.length > 0 && curves.every(({ isFinal }) => isFinal)
-    ? namedSize(wordFinding(setup, curves).phrase)
-    : undefined;
+/** What the chart of these curves marks for their headline: the size that it names, and their noise. Nothing until all are final. */
+export function findMarks(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+): Pick<AnswerCurve, 'named' | 'showsNoise'> {
+  if (curves.length === 0 || !curves.every(({ isFinal }) => isFinal)) return {};
+  const { phrase } = wordFinding(setup, curves);
+  return { named: namedSize(phrase), showsNoise: phrase.some(({ isAboutNoise }) => isAboutNoise) };
+}
 
 /** The card's own question. It is asked only where the card's own words answer it. */
 export function askOwnQuestion(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Question | undefined {

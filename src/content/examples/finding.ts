@@ -89,6 +89,8 @@ export type Wording = readonly {
   at?: number;
   /** The text is a run's label, which may be no noun. Without its colour, one of several words is quoted. */
   isLabel?: boolean;
+  /** It says that the runs vary too much to tell, so the chart shows their intervals. */
+  isAboutNoise?: boolean;
 }[];
 
 /** The cause of a finding, with its figures. */

@@ -174,8 +174,11 @@ export function wordTrend({ topic, rules }: Facts, line: DesignResult): Wording 
   const measure = topic.shortName ?? (/ \d/.test(topic.label) ? quote(topic.label) : nameMeasure(topic));
   if (first === last) return say`${wordPlace(topic, last.at)}, ${wordMeasure(topic)} ${format(last.mean)}.`;
   if (isFlat(line, rules)) return wordFlat(topic);
-  if (!moves(line, rules))
-    return say`There is no clear trend: results range from ${format(low, [low, high])} to ${format(high, [low, high])}.`;
+  if (!moves(line, rules)) {
+    const unclear = [{ text: 'no clear trend', isAboutNoise: true }];
+    const [least, most] = [low, high].map((mean) => format(mean, [low, high]));
+    return say`There is ${unclear} in ${measure} over ${describeRange(first.at, last.at, topic)}: results range from ${least} to ${most}.`;
+  }
 
   const { peak } = line.shape;
   const turn = peak ?? findLevel(line, rules);

@@ -71,7 +71,8 @@ function noteOf(layer: Layer): string | undefined {
 
 /** A line has the same index among the chart's series as among the curve's lines. */
 export function curveChart(curve: StyledCurve): ChartSpec {
-  const { x, y, lines, dots, layers, setting, named, better } = curve;
+  const { x, y, dots, layers, setting, named, better } = curve;
+  const lines = curve.showsNoise ? curve.lines.map((line) => ({ ...line, ...line.undrawn })) : curve.lines;
   const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map((dot) => dotSeries(dot, lines))];
   const gaps = layers.flatMap((layer) => (layer.kind === 'unfinished' ? layer.sizes : []));
   return {
