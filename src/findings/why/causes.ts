@@ -1,4 +1,5 @@
 /** Runs the trials that show what each of a visitor's changes did to each design. */
+import { greatest } from 'd3';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { type Change, undoChanges } from '../../document/changes.ts';
 import { judgePoint, type Rules } from '../judge.ts';
@@ -20,14 +21,21 @@ export type DesignCauses = Ranking & Pick<TrialDesign, 'label' | 'colourIndex'>;
 export interface Causes {
   /** The current design first. */
   designs: readonly DesignCauses[];
-  /** The first design on which a change has a clear effect, or else the current one. */
+  /** Of the designs on which a change has a clear effect, the one that moved most. Without any, the current one. */
   leading: DesignCauses;
   /** As they rank for that design. */
   changes: readonly RankedChange[];
 }
 
+/** The largest clear effect on a design. Runs that no longer finish outweigh any move of a mean. */
+function measureMove({ changes, basis }: DesignCauses): number {
+  const sizes = changes.filter(hasEffect).map(({ added, effect }) => Math.abs(added ?? effect));
+  return basis === 'finished' ? Infinity : Math.max(...sizes);
+}
+
 export function orderCauses(designs: readonly DesignCauses[]): Causes {
-  const leading = designs.find(({ changes }) => changes.some(hasEffect)) ?? designs[0];
+  const moved = designs.filter(({ changes }) => changes.some(hasEffect));
+  const leading = greatest(moved, measureMove) ?? designs[0];
   return { designs, leading, changes: leading.changes };
 }
 

@@ -25,6 +25,8 @@ export interface RankedChange extends ChangeTrials {
   /** The mean of what it does alone and what it adds to the others. It is positive if it widens the gap. */
   effect: number;
   isClear: boolean;
+  /** Whether the means hardly move, alone or beside the others. A change that is neither this nor clear is lost in noise. */
+  isSlight: boolean;
   /** What it adds to the other changes, signed as `effect` is. Absent unless that is clear. */
   added?: number;
   /** Whether it clearly does something by itself. */
@@ -116,6 +118,7 @@ export function rankChanges(
       ...tried,
       effect,
       isClear: (isLarge && effects.some(excludesZero)) || stopsWork,
+      isSlight: effects.every((one) => Math.abs(one.mean) <= Math.max(margin, MIN_SHARE * gap)),
       added: findClearEffect(now, undone),
       isClearAlone: findClearEffect(alone, before) !== undefined,
     };

@@ -17,15 +17,27 @@ function listBiggest({ changes }: Causes): RankedChange[] {
   return biggest.filter((one) => sizeOf(one) >= MIN_SHARE_OF_LARGEST * sizeOf(biggest[0]));
 }
 
-/** "Biggest effect on Monolith: Memory per machine 32 GB". Empty if trials are missing that might show an effect. */
+/** "No clear effect" must hold for every design, so a mean that has moved by a doubtful amount rules it out. */
+function wordNoEffect({ designs, changes }: Causes, place: string): Wording {
+  if (designs.some(({ isGapClear }) => isGapClear))
+    return changes.length > 1 ? say`No single change has a clear effect` : [];
+  const isHarmless = designs.every((design) =>
+    design.changes.every(({ alone, undone, isSlight }) => alone && undone && isSlight),
+  );
+  return isHarmless
+    ? say`${changes.length > 1 ? 'Your changes have' : 'Your change has'} no clear effect at ${place}`
+    : [];
+}
+
+/**
+ * "Biggest effect on Monolith: Memory per machine 32 GB". Empty for a single change that has an effect, since there is
+ * nothing to rank, and where missing or noisy trials might hide one.
+ */
 export function wordCause(causes: Causes, { place }: Pick<TrialSetup, 'place'>): Wording {
   const { designs, leading, changes } = causes;
   const biggest = listBiggest(causes);
-  if (biggest.length === 0) {
-    if (changes.some(({ alone, undone }) => !alone || !undone)) return [];
-    if (leading.isGapClear) return say`No single change has a clear effect`;
-    return say`${changes.length > 1 ? 'Your changes have' : 'Your change has'} no clear effect at ${place}`;
-  }
+  if (biggest.length === 0)
+    return changes.every(({ alone, undone }) => alone && undone) ? wordNoEffect(causes, place) : [];
   const names = dropGlosses(designs.map(({ label = '', colourIndex }) => ({ label, colourIndex })));
   const name = names[designs.indexOf(leading)];
   // A design may be named after the change, which would give "on Grid: Grid".
@@ -35,7 +47,8 @@ export function wordCause(causes: Causes, { place }: Pick<TrialSetup, 'place'>):
   const stopsRuns =
     leading.basis === 'finished' && countFinished(leading.now) < countFinished(leading.before);
   const harmful = biggest.filter(({ effect }) => effect > 0);
-  return stopsRuns && harmful.length > 0
-    ? say`Fewer runs${design && say` of ${design}`} have a result with ${list(harmful)}`
-    : say`Biggest effect${biggest.length > 1 && 's'}${design && say` on ${design}`}: ${list(biggest)}`;
+  if (stopsRuns && harmful.length > 0)
+    return say`Fewer runs${design && say` of ${design}`} have a result with ${list(harmful)}`;
+  if (changes.length === 1) return [];
+  return say`Biggest effect${biggest.length > 1 && 's'}${design && say` on ${design}`}: ${list(biggest)}`;
 }

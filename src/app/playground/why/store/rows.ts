@@ -28,7 +28,7 @@ export interface TrialRow {
   /** What it is held against. */
   reference: Trial;
   basis: Basis;
-  /** A change: whether its effect is clear. Undefined if a trial that would tell is missing. */
+  /** A change: whether its effect is clear. Undefined if a trial that would tell is missing or too noisy. */
   isClear?: boolean;
   /** A change: the present settings without it. */
   undone?: Trial;
@@ -54,8 +54,8 @@ export function listCauseRows({ changes }: Causes, design: DesignCauses, startLa
   const isSingle = changes.length === 1;
   const rows = changes.map(({ change }): TrialRow => {
     const ranked = findRanked(design, change);
-    const { alone, undone, added, isClearAlone } = ranked;
-    const isClear = hasEffect(ranked) || (alone && undone ? false : undefined);
+    const { alone, undone, added, isClearAlone, isSlight } = ranked;
+    const isClear = hasEffect(ranked) || (alone && undone && isSlight ? false : undefined);
     const row: TrialRow = { ...shared, role: 'change', label: change.label, trial: alone, undone, isClear };
     if (changes.length <= 2) return row;
     return {
@@ -145,7 +145,8 @@ export function readFigure(row: TrialRow, setup: Measured, subject = row.label):
   const finished = isPartial && `${formatFinished(trial)} runs have a result`;
   const alone = isMasked && row.trial && `${subject} alone: ${formatTrial(row.trial, basis, setup)}`;
   const leftOut = needsLeftOut([trial, reference]) && (wordLeftOut(trial) ?? 'All work is served');
-  const detail = [leftOut, isMended && 'Every run has a result', price, finished, alone]
+  const doubt = role === 'change' && row.isClear === undefined && row.undone && 'May be chance';
+  const detail = [doubt, leftOut, isMended && 'Every run has a result', price, finished, alone]
     .filter(Boolean)
     .join('; ');
   // The mean of the few runs that finish would flatter the setting.
