@@ -3,7 +3,8 @@
  * and the library ask here before they name a lead or read a trend.
  */
 import type { LeftOut } from '../../engine/contract/frame.ts';
-import { PERCENT_MARGIN } from './relation.ts';
+import { formatNumber } from '../../engine/contract/format.ts';
+import { defaultMargin, PERCENT_MARGIN } from './relation.ts';
 
 /** A figure that leaves out more than this percentage says so. Points that differ by more form no trend. */
 const NOTABLE_PERCENT = 5;
@@ -12,6 +13,19 @@ const NOTABLE_PERCENT = 5;
 export interface Unserved {
   percent: number;
   clause: string;
+  /** For traffic that is held against a result in place of a share. `percent` is then 0, and `clause` names the result. */
+  result?: Achieved;
+}
+
+/** The main result of a scenario, in which more is better. */
+interface Achieved {
+  value: number;
+  isPercent: boolean;
+}
+
+/** Declares that a metric is such a result. */
+interface HeldAgainst extends LeftOut {
+  result?: Omit<Achieved, 'value'>;
 }
 
 /** Any result. It has no `leftOut` if it covers all the work, or if its metric declares nothing. */
@@ -27,6 +41,13 @@ const UNSERVED_WORK: LeftOut = { metric: 'environment.unserved', clause: 'of the
 export const leftOutOfTraffic = (id: string): LeftOut | undefined =>
   TRAFFIC.includes(id) ? UNSERVED_WORK : undefined;
 
+/** For traffic where all work counts as done, but may be done badly: agents that never talk send the fewest messages. */
+export const holdAgainst = (metric: string, label: string, unit: string): HeldAgainst => ({
+  metric,
+  clause: `“${label}” is`,
+  result: { isPercent: unit === '%' },
+});
+
 /** Results that are themselves a share of the work, which a time or a cost of the same runs leaves out. */
 export const SHARES_OF_WORK: readonly LeftOut[] = [
   UNSERVED_WORK,
@@ -37,19 +58,25 @@ export const SHARES_OF_WORK: readonly LeftOut[] = [
 
 /** `read` gives the mean of a metric by its full id. */
 export function readLeftOut(
-  declared: LeftOut | undefined,
+  declared: HeldAgainst | undefined,
   read: (id: string) => number,
 ): Unserved | undefined {
   if (!declared) return undefined;
-  const percent = declared.isServed ? 100 - read(declared.metric) : read(declared.metric);
-  return percent > 0 ? { percent, clause: declared.clause } : undefined;
+  const { metric, clause, isServed, result } = declared;
+  const value = read(metric);
+  if (result) return Number.isNaN(value) ? undefined : { percent: 0, clause, result: { ...result, value } };
+  const percent = isServed ? 100 - value : value;
+  return percent > 0 ? { percent, clause } : undefined;
 }
 
 export const percentLeftOut = ({ leftOut }: Served): number => leftOut?.percent ?? 0;
 
-/** Whether the first serves clearly less, and so cannot be ahead of the second. */
-export const servesLess = (a: Served, b: Served): boolean =>
-  percentLeftOut(a) - percentLeftOut(b) > PERCENT_MARGIN;
+/** Whether the first serves clearly less, or has a clearly lower result, and so cannot be ahead of the second. */
+export function servesLess(a: Served, b: Served): boolean {
+  const [own, other] = [a.leftOut?.result, b.leftOut?.result];
+  if (own && other) return other.value - own.value > defaultMargin(own.value, other.value, own.isPercent);
+  return percentLeftOut(a) - percentLeftOut(b) > PERCENT_MARGIN;
+}
 
 export const serveUnequally = (...results: readonly Served[]): boolean =>
   results.some((a) => results.some((b) => servesLess(a, b)));
@@ -66,13 +93,19 @@ export const fallsShort = (point: Served, curve: readonly Served[]): boolean =>
 
 /** "79%", or "0.5%". Near either end it keeps a decimal, so that "100%" means all. */
 export function formatLeftOut(result: Served): string {
+  const achieved = result.leftOut?.result;
+  if (achieved)
+    return achieved.isPercent ? `${Math.round(achieved.value)}%` : formatNumber(achieved.value, 2);
   const percent = percentLeftOut(result);
   return `${Number(percent.toFixed(percent < 1 || percent > 99 ? 1 : 0))}%`;
 }
 
-/** "79% of requests fail". Undefined if nothing is left out. */
-export const wordLeftOut = (result: Served): string | undefined =>
-  result.leftOut && `${formatLeftOut(result)} ${result.leftOut.clause}`;
+/** "79% of requests fail", or "“Match” is 18%". Undefined if nothing is left out. */
+export function wordLeftOut({ leftOut }: Served): string | undefined {
+  if (!leftOut) return undefined;
+  const figure = formatLeftOut({ leftOut });
+  return leftOut.result ? `${leftOut.clause} ${figure}` : `${figure} ${leftOut.clause}`;
+}
 
 /** The same, for a figure that stands alone. Undefined if it leaves out little. */
 export const noteLeftOut = (result: Served): string | undefined =>
@@ -87,7 +120,8 @@ export interface Listed<T> {
 /** What to say of compared results, with the one that leaves out most first. Empty if nothing needs saying. */
 export function listLeftOut<T extends Served>(results: readonly T[]): Listed<T>[] {
   if (!needsLeftOut(results)) return [];
-  const sorted = results.toSorted((a, b) => percentLeftOut(b) - percentLeftOut(a));
+  const lackOf = (one: Served): number => percentLeftOut(one) - (one.leftOut?.result?.value ?? 0);
+  const sorted = results.toSorted((a, b) => lackOf(b) - lackOf(a));
   // Of many, the two ends give the range.
   const named = sorted.length > 3 ? [sorted[0], sorted[sorted.length - 1]] : sorted;
   const clause = sorted[0].leftOut?.clause;
