@@ -90,3 +90,14 @@ it('explains no fall or turn that the headline does not state', () => {
   expect(shapeToExplain(falling, { kind: 'flat' }).trend).toBe('unclear');
   expect(shapeToExplain(peaked, { kind: 'levelsOff', bend: 2 }).trend).toBe('unclear');
 });
+
+it('levels off at a declared limit that nothing beats, although the line then rises and falls', () => {
+  const waves = [1, 2, 3, 4, 6, 8, 16, 32].map((at) => ({
+    at,
+    mean: 19.875 + (Math.ceil(at / 3) * 24) / at,
+    noise: 0,
+  }));
+  const rules = { better: 'less', isTime: true } as const;
+  expect(findShape(waves, { ...rules, threshold: 3 })).toEqual({ kind: 'levelsOff', bend: 3 });
+  expect(findShape(waves, { ...rules, threshold: 2 })).toEqual({ kind: 'unclear' });
+});

@@ -1,14 +1,5 @@
 /** What a workflow's arrows and junctions mean, and what is still open. It only reads stored fields, and guesses nothing. */
-import {
-  type Branch,
-  END,
-  type Ending,
-  type Meeting,
-  type Topic,
-  type Work,
-  type Workflow,
-  type WorkflowNode,
-} from './workflow.ts';
+import { type Branch, END, type Ending, type Topic, type Workflow, type WorkflowNode } from './workflow.ts';
 import { hasCopies, hasRate } from './workflowRates.ts';
 
 type Nodes = Workflow['nodes'];
@@ -107,13 +98,6 @@ export function listArrows({ nodes }: Workflow): Arrow[] {
 /** How every path that passes a node ends, if they agree. */
 export const endingOf = ({ next = [] }: WorkflowNode): Ending | undefined =>
   next.every(({ ends }) => ends === next[0].ends) ? next.at(0)?.ends : undefined;
-
-/** The `work` of copies that stands for each kind of meeting. */
-export const WORK_BY_MEETING: Readonly<Record<Meeting, Work>> = {
-  all: 'each',
-  majority: 'vote',
-  pick: 'best',
-};
 
 /** Whether a node's open or answered "meeting" concerns its own copies, and not paths that meet at it. */
 export const meetsOwnCopies = (node: WorkflowNode): boolean => hasCopies(node) && !node.join;

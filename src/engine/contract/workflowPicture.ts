@@ -2,6 +2,7 @@
  * The data from which the page draws a workflow's current run. A node makes one or more calls side by side,
  * which are its copies. The provider is the model service that they all call.
  */
+import type { Meeting } from './workflow.ts';
 
 /** 'rejected' and 'retryWait' are the waits after a 429 and after a failed attempt. */
 export type CopyState = 'idle' | 'queued' | 'rejected' | 'running' | 'retryWait' | 'failed' | 'done';
@@ -55,6 +56,8 @@ export interface PicturedNode {
   isCritical: boolean;
   /** It stands for no work. */
   isInstant?: boolean;
+  /** What becomes of the results of the paths that meet at it. "open" is still to be asked. */
+  meeting?: Meeting | 'open';
   /** Some of its numbers are neither measured nor given by the user. */
   isAssumed: boolean;
 }
@@ -63,8 +66,12 @@ export interface PicturedEdge {
   /** 0 is the start, `nodes[i]` is i + 1, and the next number is the end. */
   from: number;
   to: number;
-  /** Its probability and bound. */
+  /** The chart's own words on it. */
   label: string;
+  /** When it is taken, and how its path ends, with what matters most first. Empty if it is always taken. */
+  meaning: string;
+  /** No branch stands for it: the run ends here once all branches are used up. */
+  isImplied?: boolean;
   /** Since the run last took it. */
   secondsAgo?: number;
   isCritical: boolean;

@@ -17,11 +17,17 @@ export function choiceOf(workflow: Workflow, name: string, label: string) {
   return { ...choice, chosen: choice.options.filter(({ isChosen }) => isChosen).map((one) => one.label) };
 }
 
-/** Also checks that the option then shows as chosen. */
-export function choose(workflow: Workflow, name: string, label: string, option: string): Workflow {
+/** Also checks that the option then shows as chosen, unless the choice is one that goes. */
+export function choose(
+  workflow: Workflow,
+  name: string,
+  label: string,
+  option: string,
+  stays = true,
+): Workflow {
   const chosen = choiceOf(workflow, name, label).options.find((one) => one.label === option);
   if (!chosen) throw new Error(`"${label}" has no option "${option}"`);
   const edited: Workflow = JSON.parse(JSON.stringify(chosen.choose()));
-  expect(choiceOf(edited, name, label).chosen).toEqual([option]);
+  if (stays) expect(choiceOf(edited, name, label).chosen).toEqual([option]);
   return edited;
 }

@@ -17,7 +17,6 @@ import { rateOf } from '../../../src/engine/contract/workflowRates.ts';
 import { planWorkflow } from '../../../src/engine/modules/environments/workloads/workflow/plan.ts';
 import { keepValues } from '../../../src/input/workflow/keptValues.ts';
 import { withModelsOf } from '../../../src/input/workflow/nodeKinds.ts';
-import { looksLikeCheck } from '../../../src/input/workflow/rejections.ts';
 import { openFile } from '../../../src/worker/playground/openFile.ts';
 import { simulate } from '../../engine/modules/environments/workloads/workflow/helpers.ts';
 import { importWorkflow, listPaths, warningsOf } from '../../input/flowchartHelpers.ts';
@@ -32,6 +31,13 @@ const team = importWorkflow(TEAM);
 const LOOPED = `${TEAM}\nReviewer -->|no| Worker\nReviewer -->|yes| Done([Done])`;
 const looped = importWorkflow(LOOPED);
 const [, , WORKER] = Object.keys(team.nodes);
+const checked = choose(
+  withCheckRates(team, 'Reviewer', check),
+  'Reviewer',
+  'Arrow for rejections',
+  `A new one, back to ${WORKER}`,
+  false,
+);
 const rejectionOf = ({ nodes }: Workflow, name: string) =>
   nodes[name].next?.find(({ ifRejected }) => ifRejected);
 
@@ -64,40 +70,8 @@ describe('a check', () => {
     expect(stored(withCheckRates(half, 'Reviewer', {})).nodes.Reviewer.draftCheck).toBeUndefined();
   });
 
-  it('takes away the arrow that it added, and leaves that of the chart', () => {
-    const undo = (chart: Workflow) =>
-      stored(withCheckRates(withCheckRates(chart, 'Reviewer', check), 'Reviewer', { catches: 0.8 }));
-    expect(listPaths(undo(team))).toEqual(listPaths(team));
-    expect(undo(looped).nodes.Reviewer.next).toHaveLength(2);
-  });
-
   it('sends work further back once the step that redid it is removed', () => {
-    const shorter = stored(withoutStep(withCheckRates(looped, 'Reviewer', check), WORKER));
-    expect(rejectionOf(shorter, 'Reviewer')?.to).toEqual(['Planner']);
-  });
-
-  it.each([
-    ['a new arrow', '', 'Reviewer'],
-    ['the chart’s loop', '\nReviewer -->|no| Worker\nReviewer -->|yes| Done([Done])', 'Reviewer'],
-    ['the loop of a decision after it', ' --> OK{OK?}\nOK -->|no| Worker\nOK -->|yes| Done([Done])', 'OK?'],
-  ])('sends work back along %s', (_, rest, decision) => {
-    const chart = importWorkflow(TEAM + rest);
-    expect(['Planner', WORKER, 'Reviewer'].map((name) => looksLikeCheck(chart.nodes, name))).toEqual([
-      false,
-      false,
-      rest !== '',
-    ]);
-    const checked = stored(withCheckRates(chart, 'Reviewer', check));
-    expect(rejectionOf(checked, decision)).toMatchObject({ to: [WORKER], atMost: 2 });
-    expect(rejectionOf(stored(withAccuracy(checked, 'Reviewer', 0.9)), decision)).toBeUndefined();
-  });
-
-  it('needs a branch only once it has no alternatives to choose from', () => {
-    const choosing = stored(
-      withCheckRates(choose(team, WORKER, 'Copies', 'Offer choices'), 'Reviewer', check),
-    );
-    expect(rejectionOf(choosing, 'Reviewer')).toBeUndefined();
-    expect(rejectionOf(stored(choose(choosing, WORKER, 'Copies', 'Vote')), 'Reviewer')).toBeDefined();
+    expect(rejectionOf(stored(withoutStep(checked, WORKER)), 'Reviewer')?.to).toEqual(['Planner']);
   });
 });
 
@@ -122,7 +96,6 @@ it('guesses that a node which joins copies reads them, says so, and has a switch
 });
 
 it('adds, renames and removes a step of a chain', () => {
-  const checked = withCheckRates(team, 'Reviewer', check);
   const longer = stored(
     withName(withName(withStepAfter(checked, 'Reviewer'), 'Step 4', 'Editor'), WORKER, 'Coder'),
   );

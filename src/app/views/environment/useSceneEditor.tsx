@@ -1,11 +1,12 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { useStore } from 'zustand';
 import type { Scene } from '../../../engine/contract/scene.ts';
 import type { EditableCell, HitArea } from './draw/panel.ts';
 import { focusMainView } from '../../common/focus.ts';
 import { Lazy } from '../../common/Lazy.tsx';
 import { ViewAction } from '../../common/ViewMenuItems.tsx';
-import type { EditorProps, SceneEditors } from './editorProps.ts';
+import type { Point } from '../drawing/draw/surface.ts';
+import type { EditorProps, PartEditorProps, SceneEditors } from './editorProps.ts';
 import { describeEditor, editorRequest, isEditable } from './store/editableScene.ts';
 
 interface SceneEditor {
@@ -13,9 +14,12 @@ interface SceneEditor {
   edited?: Pick<Scene, 'kind' | 'label'>;
   /** Call it after each paint. `scale` is the number of CSS pixels per drawing unit. */
   track(areas: readonly HitArea[], scale: number): void;
-  /** Whether picking the area selects a node for editing. */
+  /** Whether picking the area opens a workflow's node or part for editing. */
   canPick(area?: HitArea): boolean;
-  pick(area?: HitArea): void;
+  /** `at` is in the drawing's units. */
+  pick(area: HitArea | undefined, at: Point): void;
+  /** Whether a part's editor is open. */
+  isOnPart: boolean;
   /** Opens the editor. */
   button: ReactNode;
   /** Goes above the picture. */
@@ -35,6 +39,8 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   const [isOpen, setOpen] = useState(false);
   const [bar, setBar] = useState<HTMLElement | null>(null);
   const [drawn, setDrawn] = useState<Drawn | null>(null);
+  const [picked, setPicked] = useState<Omit<PartEditorProps, 'onClose'>>();
+  const drawnScale = useRef(1);
   const editable = scenes.find(isEditable);
   const isEditing = isOpen && editable !== undefined;
   const isRequested = useStore(editorRequest) && editable !== undefined;
@@ -44,6 +50,7 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   }, [isRequested]);
 
   function track(areas: readonly HitArea[], scale: number): void {
+    drawnScale.current = scale;
     const scene = isEditing ? areas.find(({ editable }) => editable)?.editable?.scene : undefined;
     if (!scene) return drawn ? setDrawn(null) : undefined;
     const cells = areas.flatMap(({ editable, rect: { x, y, width, height } }) => {
@@ -61,6 +68,18 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   }
 
   function renderOverlay(): ReactNode {
+    if (editors && picked) {
+      // The click that closes one part's editor may already have picked another.
+      const close = (): void => setPicked((latest) => (latest === picked ? undefined : latest));
+      return (
+        <Lazy
+          key={JSON.stringify(picked)}
+          load={editors.loadPart}
+          props={{ ...picked, onClose: close }}
+          placeholder={null}
+        />
+      );
+    }
     if (!editors || !isEditing || !drawn || !bar) return null;
     const { scene, cells } = drawn;
     return scene.kind === 'grid' ? (
@@ -71,13 +90,16 @@ export function useSceneEditor(editors: SceneEditors | undefined, scenes: readon
   }
 
   const canPick = (area?: HitArea): boolean =>
-    editors !== undefined && scenes.length > 0 && area?.node !== undefined;
+    editors !== undefined && scenes.length > 0 && (area?.node ?? area?.part) !== undefined;
 
   return {
     edited: isEditing ? editable : undefined,
     track,
     canPick,
-    pick(area) {
+    isOnPart: picked !== undefined,
+    pick(area, { x, y }) {
+      const scale = drawnScale.current;
+      if (area?.part) setPicked({ part: area.part, at: { x: scale * x, y: scale * y } });
       if (area?.node !== undefined) editors?.openNode(area.node);
     },
     button: editable && !isEditing && (

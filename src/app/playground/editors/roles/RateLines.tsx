@@ -1,11 +1,9 @@
 import { type ReactNode, useState } from 'react';
 import { type Model, models, type Rate, type Workflow } from '../../../../engine/contract/workflow.ts';
-import { hasAccuracy } from '../../../../engine/contract/workflowRates.ts';
 import { listPredecessors } from '../../../../input/workflow/predecessors.ts';
-import { looksLikeCheck } from '../../../../input/workflow/rejections.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
 import { Select } from '../../../common/controls/Select.tsx';
-import type { Commit } from './fields.tsx';
+import { looksLikeCheck } from './store/meaning.ts';
 import {
   formatRate,
   RATE_LABELS,
@@ -14,6 +12,7 @@ import {
   withCheckRates,
   withTypedRate,
 } from './store/rates.ts';
+import type { Commit } from './useNodeEditor.ts';
 
 const DUTIES = [
   { value: false, label: RATE_LABELS.accuracy },
@@ -61,12 +60,15 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
 
   const keys: RateKey[] = isCheck ? ['catches', 'falseRejections'] : ['accuracy'];
   const missing = keys.filter((key) => rates[key] === undefined);
-  const canCheck = isCheck || listPredecessors(workflow.nodes, name).length > 0;
+  // A node without work makes no result, but may test one.
+  if (node.instant && !isCheck) return null;
+  const canChoose = !node.instant && (isCheck || listPredecessors(workflow.nodes, name).length > 0);
+  const hasModels = !node.tool && !node.instant;
   return (
     <>
       {keys.map((key, line) => (
         <div key={key} className="role-line" title={HELP[key]}>
-          {line === 0 && canCheck ? (
+          {line === 0 && canChoose ? (
             <Select
               className="select role-rate"
               aria-label={`${name}: Rate`}
@@ -79,10 +81,10 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
               {RATE_LABELS[key]}
             </span>
           )}
-          {(node.tool ? models.slice(0, 1) : models).map((model) => (
+          {(hasModels ? models : models.slice(0, 1)).map((model) => (
             <DraftInput
               key={model}
-              name={`${name}: ${RATE_LABELS[key]}${node.tool ? '' : `, ${model}`}`}
+              name={`${name}: ${RATE_LABELS[key]}${hasModels ? `, ${model}` : ''}`}
               className={model === (node.model ?? 'cheap') ? 'input role-used' : 'input'}
               text={formatRate(rates[key], model)}
               placeholder={formatRate(rates[key], model === 'cheap' ? 'strong' : 'cheap') || '–'}
@@ -93,9 +95,6 @@ export function RateLines({ workflow, name, commit }: RateLinesProps): ReactNode
       ))}
       {isCheck && missing.length === 1 && (
         <p className="muted">It checks once {RATE_LABELS[missing[0]]} has a value too.</p>
-      )}
-      {isCheck && !node.check && hasAccuracy(workflow) && looksLikeCheck(workflow.nodes, name) && (
-        <p className="muted">Without both rates, it sends work back by chance, which only adds errors.</p>
       )}
     </>
   );

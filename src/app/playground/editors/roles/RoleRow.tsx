@@ -1,22 +1,17 @@
 import { ChevronRight } from 'lucide-react';
-import { type ReactNode, useState } from 'react';
-import { errorText } from '../../../../engine/contract/values.ts';
-import { START, type Workflow } from '../../../../engine/contract/workflow.ts';
+import type { ReactNode } from 'react';
+import { START } from '../../../../engine/contract/workflow.ts';
 import { bringIntoView } from '../../../common/hostPage.ts';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
-import { announce } from '../../../common/store/announce.ts';
-import { useController } from '../../context.ts';
-import { ChoiceField, ChoiceSelect, type Commit, NumberField } from './fields.tsx';
+import { ChoiceSelect, Settings } from './fields.tsx';
 import { RateLines } from './RateLines.tsx';
 import { canAddAfter, canRemove, withName, withoutStep, withStepAfter } from './store/chain.ts';
-import { editWorkflow } from './store/editing.ts';
-import { cautionAt, listNodeChoices, type NodeChoice } from './store/nodeChoices.ts';
-import { listNodeFields, type NodeDefaults, type NodeField } from './store/nodeEdits.ts';
+import { cautionAt, type NodeChoice } from './store/nodeChoices.ts';
+import { type EditedWorkflow, useNodeEditor } from './useNodeEditor.ts';
 
 interface RoleRowProps {
-  workflow: Workflow;
+  edited: EditedWorkflow;
   name: string;
-  defaults: NodeDefaults;
   isUnfolded: boolean;
   onUnfold(name?: string): void;
 }
@@ -25,47 +20,14 @@ interface RoleRowProps {
 const reveal = (element: HTMLElement | null): void => bringIntoView(element, 'center');
 
 /** A node's name, time, model and rates. Unfolding it shows the rest. */
-export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: RoleRowProps): ReactNode {
-  const controller = useController();
-  const [error, setError] = useState('');
-  const node = workflow.nodes[name];
-  const choices = listNodeChoices(workflow, name);
-  const fields = listNodeFields(workflow, name, defaults);
-
-  const commit: Commit = async (edit, change) => {
-    try {
-      await editWorkflow(controller, edit);
-      setError('');
-      announce(`${name}: ${change}.`);
-    } catch (problem) {
-      setError(errorText(problem));
-      throw problem;
-    }
-  };
-  // `commit` shows any error, and rethrows it only so that a text field keeps its text.
-  const perform = (...change: Parameters<Commit>): void => void commit(...change).catch(() => undefined);
-
-  function choiceProps(choice: NodeChoice): Parameters<typeof ChoiceField>[0] {
-    const onChoose = (option: string): void =>
-      perform(
-        (latest) =>
-          listNodeChoices(latest, name)
-            .find(({ label }) => label === choice.label)
-            ?.options.find(({ label }) => label === option)
-            ?.choose() ?? latest,
-        `${choice.label} set to ${option}`,
-      );
-    return { choice, onChoose };
-  }
-
-  const setField = ({ label }: NodeField, text: string): Promise<void> =>
-    commit(
-      (latest) =>
-        listNodeFields(latest, name, defaults)
-          .find((field) => field.label === label)
-          ?.set(text) ?? latest,
-      `${label} set to ${text}`,
-    );
+export function RoleRow({ edited, name, isUnfolded, onUnfold }: RoleRowProps): ReactNode {
+  const { workflow } = edited;
+  const editor = useNodeEditor(edited, name);
+  const { choices, fields, error, commit, perform, setField } = editor;
+  const choiceProps = (choice: NodeChoice) => ({
+    choice,
+    onChoose: (option: string) => editor.choose(choice, option),
+  });
 
   async function rename(text: string): Promise<void> {
     await commit((latest) => withName(latest, name, text), `renamed to ${text}`);
@@ -73,7 +35,7 @@ export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: Role
   }
 
   const time = fields.find(({ isInRow }) => isInRow);
-  const [model, work] = choices.filter(({ isInRow }) => isInRow);
+  const [model, ...others] = choices.filter(({ isInRow }) => isInRow);
   const caution = cautionAt(workflow, name);
   return (
     <fieldset className="role" aria-label={name}>
@@ -97,13 +59,15 @@ export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: Role
         )}
         {model && <ChoiceSelect owner={name} className="role-model" {...choiceProps(model)} />}
       </div>
-      {work && (
-        <div className="role-line">
-          <span aria-hidden>{work.label}</span>
-          <ChoiceSelect owner={name} className="role-work" {...choiceProps(work)} />
+      {name !== START && <RateLines workflow={workflow} name={name} commit={commit} />}
+      {others.map((choice) => (
+        <div key={choice.label} className="role-line">
+          <span className="role-caption" aria-hidden>
+            {choice.label}
+          </span>
+          <ChoiceSelect owner={name} className="role-choice" {...choiceProps(choice)} />
         </div>
-      )}
-      {name !== START && !node.instant && <RateLines workflow={workflow} name={name} commit={commit} />}
+      ))}
       {error && (
         <p ref={reveal} className="control-error">
           {error}
@@ -118,15 +82,11 @@ export function RoleRow({ workflow, name, defaults, isUnfolded, onUnfold }: Role
               <DraftInput name="Name" className="input" text={name} onCommit={rename} />
             </div>
           )}
-          {fields.map(
-            (field) =>
-              !field.isInRow && (
-                <NumberField key={field.label} field={field} onCommit={(text) => setField(field, text)} />
-              ),
-          )}
-          {choices.map(
-            (choice) => !choice.isInRow && <ChoiceField key={choice.label} {...choiceProps(choice)} />,
-          )}
+          <Settings
+            editor={editor}
+            choices={choices.filter(({ isInRow }) => !isInRow)}
+            fields={fields.filter(({ isInRow }) => !isInRow)}
+          />
           <p className="role-actions">
             {canAddAfter(workflow, name) && (
               <button

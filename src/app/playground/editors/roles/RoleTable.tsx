@@ -1,6 +1,5 @@
-import { type ReactNode, useEffect, useMemo, useRef, useState } from 'react';
+import { type ReactNode, useEffect, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
-import { findParameter } from '../../../../document/parameters.ts';
 import { START } from '../../../../engine/contract/workflow.ts';
 import { ALL_NODES, KEEP, withNodeKinds } from '../../../../input/workflow/nodeKinds.ts';
 import { announce } from '../../../common/store/announce.ts';
@@ -8,18 +7,19 @@ import { showError } from '../../../common/store/errors.ts';
 import { preloadWorkersFor } from '../../../results/workers.ts';
 import { useController, usePlayground } from '../../context.ts';
 import { RoleRow } from './RoleRow.tsx';
-import { editWorkflow, readWorkflow } from './store/editing.ts';
+import { editWorkflow } from './store/editing.ts';
 import { listNodeChoices } from './store/nodeChoices.ts';
 import { listNodeFields } from './store/nodeEdits.ts';
 import { pickedNode } from './store/pickedNode.ts';
+import { useWorkflow } from './useNodeEditor.ts';
 import './roles.css';
 
 /** The editor of a workflow: a row for each node. `isFolded` is how it starts. */
 export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
   const controller = useController();
-  const catalog = usePlayground('catalog');
   const { scenario } = usePlayground('document');
-  const workflow = useMemo(() => readWorkflow(catalog, scenario), [catalog, scenario]);
+  const edited = useWorkflow();
+  const { workflow, defaults } = edited;
   const [unfolded, setUnfolded] = useState<string>();
   const table = useRef<HTMLDetailsElement>(null);
   useEffect(
@@ -32,12 +32,6 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
     [],
   );
 
-  const numberOf = (key: string): number =>
-    Number(findParameter(catalog, scenario, `environment.${key}`)?.value);
-  const defaults = {
-    failureRate: numberOf('failureRate'),
-    price: { input: numberOf('inputPrice'), output: numberOf('outputPrice') },
-  };
   const hasStartRow =
     listNodeChoices(workflow, START).length + listNodeFields(workflow, START, defaults).length > 0;
   const names = Object.keys(workflow.nodes).filter((name) => name !== START || hasStartRow);
@@ -57,20 +51,19 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
     <details ref={table} className="roles" open={!isFolded}>
       <summary onClick={preload}>Roles {assumedCount > 0 && <em>{assumedCount} assumed</em>}</summary>
       <div className="roles-rows" onFocus={preload}>
-        <div className="role-line roles-heading" aria-hidden>
+        <div className="roles-heading" aria-hidden>
           <span>Role</span>
           <span>Time</span>
           <span className="role-model">Model</span>
-          <span className="role-rate">Rate with the model</span>
+          <span className="role-rate">Rate</span>
           <span>Cheap</span>
           <span>Strong</span>
         </div>
         {names.map((name) => (
           <RoleRow
             key={name}
-            workflow={workflow}
+            edited={edited}
             name={name}
-            defaults={defaults}
             isUnfolded={name === unfolded}
             onUnfold={setUnfolded}
           />

@@ -1,18 +1,18 @@
 /** The controls of a row in the table of roles. */
+import { group } from 'd3';
 import { type ReactNode, useId } from 'react';
 import { DraftInput } from '../../../common/controls/DraftInput.tsx';
 import { Select } from '../../../common/controls/Select.tsx';
-import type { Edit } from './store/editing.ts';
 import type { NodeChoice } from './store/nodeChoices.ts';
 import type { NodeField } from './store/nodeEdits.ts';
-
-/** Applies an edit, and announces it as `change`. It rejects if the edit is refused. */
-export type Commit = (edit: Edit, change: string) => Promise<void>;
+import type { NodeEditor } from './useNodeEditor.ts';
 
 interface ChoiceProps {
   choice: NodeChoice;
   onChoose(option: string): void;
 }
+
+const OPEN = 'Choose…';
 
 type Labelled = Pick<NodeField, 'label' | 'isAssumed'>;
 
@@ -31,19 +31,22 @@ export function ChoiceSelect({
   choice,
   onChoose,
 }: ChoiceProps & { owner: string; className: string }): ReactNode {
+  const chosen = choice.options.find(({ isChosen }) => isChosen);
+  // A question that is still open has no option yet.
+  const options = chosen ? choice.options : [{ label: OPEN }, ...choice.options];
   return (
     <Select
       className={`select ${className}${choice.isAssumed ? ' role-assumed' : ''}`}
       aria-label={`${owner}: ${nameOf(choice)}`}
-      value={choice.options.find(({ isChosen }) => isChosen)?.label ?? ''}
-      options={choice.options.map(({ label }) => ({ value: label, label }))}
+      value={chosen?.label ?? OPEN}
+      options={options.map(({ label }) => ({ value: label, label }))}
       onChange={onChoose}
     />
   );
 }
 
 /** Pressing the chosen option confirms a guess, which a drop-down could not. */
-export function ChoiceField({ choice, onChoose }: ChoiceProps): ReactNode {
+function ChoiceField({ choice, onChoose }: ChoiceProps): ReactNode {
   return (
     <div className="role-field">
       <Caption {...choice} />
@@ -58,7 +61,7 @@ export function ChoiceField({ choice, onChoose }: ChoiceProps): ReactNode {
   );
 }
 
-export function NumberField({
+function NumberField({
   field,
   onCommit,
 }: {
@@ -82,5 +85,36 @@ export function NumberField({
         </span>
       </span>
     </div>
+  );
+}
+
+/** Some of a node's settings: its own numbers and choices, and then those of each arrow. */
+export function Settings({
+  editor,
+  choices,
+  fields,
+}: Pick<NodeEditor, 'choices' | 'fields'> & { editor: NodeEditor }): ReactNode {
+  const ofChoice = (choice: NodeChoice): ReactNode => (
+    <ChoiceField key={choice.label} choice={choice} onChoose={(option) => editor.choose(choice, option)} />
+  );
+  const ofField = (field: NodeField): ReactNode => (
+    <NumberField key={field.label} field={field} onCommit={(text) => editor.setField(field, text)} />
+  );
+  const fieldsByTarget = group(fields, ({ targets }) => targets?.[0]);
+  const choicesByTarget = group(choices, ({ target }) => target);
+  const targets = [...new Set([...choicesByTarget.keys(), ...fieldsByTarget.keys()])].filter(
+    (target) => target !== undefined,
+  );
+  return (
+    <>
+      {fieldsByTarget.get(undefined)?.map(ofField)}
+      {choicesByTarget.get(undefined)?.map(ofChoice)}
+      {targets.map((target) => (
+        <div key={target} className="role-arrow">
+          {choicesByTarget.get(target)?.map(ofChoice)}
+          {fieldsByTarget.get(target)?.map(ofField)}
+        </div>
+      ))}
+    </>
   );
 }

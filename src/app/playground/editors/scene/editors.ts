@@ -5,5 +5,6 @@ import { pickedNode } from '../roles/store/pickedNode.ts';
 export const sceneEditors: SceneEditors = {
   loadGrid: async () => (await import('./GridEditor.tsx')).GridEditor,
   loadMatrix: async () => (await import('./MatrixEditor.tsx')).MatrixEditor,
+  loadPart: async () => (await import('../roles/PartEditor.tsx')).PartEditor,
   openNode: (name) => pickedNode.setState({ name }),
 };

@@ -1,6 +1,7 @@
 /** Adds, removes and renames the steps of a chain. Any other change of a workflow's shape takes a new chart. */
 import { rejectValue } from '../../../../../engine/contract/values.ts';
 import {
+  type Branch,
   END,
   MAX_NAME_LENGTH,
   START,
@@ -8,13 +9,15 @@ import {
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
 import { withWorkKind } from '../../../../../input/workflow/nodeKinds.ts';
-import { renameOutputs } from '../../../../../input/workflow/predecessors.ts';
-import { connectChecks, withCheck, withoutRejection } from '../../../../../input/workflow/rejections.ts';
+import { listPredecessors, renameOutputs } from '../../../../../input/workflow/predecessors.ts';
 import { mapNodes } from '../../../../../input/workflow/wiring.ts';
+import { rebalance, withCheck } from './meaning.ts';
+
+const isRework = ({ ifRejected, ifUsedUp }: Branch): boolean => Boolean(ifRejected ?? ifUsedUp);
 
 /** The only node that a run goes on to, apart from rework. Undefined if there are several. */
 function findOnward({ next = [] }: WorkflowNode): string | undefined {
-  const targets = next.flatMap(({ to, ifRejected }) => (ifRejected ? [] : to));
+  const targets = next.flatMap((branch) => (isRework(branch) ? [] : branch.to));
   return targets.length > 1 ? undefined : (targets.at(0) ?? END);
 }
 
@@ -35,9 +38,15 @@ const replaceIn = (names: readonly string[], from: string, to: string): string[]
 /** Leads a node's arrows to `from` to `to` instead. Its other mentions of `from` get `renamed`, or go. */
 function redirect(node: WorkflowNode, from: string, to: string, renamed?: string): WorkflowNode {
   const rename = (name: string): string | undefined => (name === from ? renamed : name);
+  const relabel = (labels: Readonly<Record<string, string>>): Record<string, string> =>
+    Object.fromEntries(Object.entries(labels).map(([target, text]) => [target === from ? to : target, text]));
   const changed = {
     ...node,
-    next: node.next?.map((branch) => ({ ...branch, to: replaceIn(branch.to, from, to) })),
+    next: node.next?.map((branch) => ({
+      ...branch,
+      to: replaceIn(branch.to, from, to),
+      labels: branch.labels && relabel(branch.labels),
+    })),
     join: node.join?.flatMap((name) => rename(name) ?? []),
     optional: node.optional?.flatMap((name) => rename(name) ?? []),
   };
@@ -56,10 +65,16 @@ export function withStepAfter(workflow: Workflow, name: string): Workflow {
   const entries = Object.entries(nodes).flatMap(([other, node]): [string, WorkflowNode][] => {
     const joined = { ...node, join: node.join && replaceIn(node.join, name, added) };
     if (other !== name) return [[other, joined]];
-    const onward = next.filter(({ ifRejected }) => !ifRejected);
+    // The arrow onwards keeps its label and condition, and the new step takes over where it led.
+    const {
+      to = [END],
+      ends,
+      atMost,
+      ...arrow
+    }: Partial<Branch> = next.find((branch) => !isRework(branch)) ?? {};
     return [
-      [name, { ...node, next: [...next.filter(({ ifRejected }) => ifRejected), { to: [added] }] }],
-      [added, withWorkKind({ instant: true, next: onward }, 'model')],
+      [name, { ...node, next: [...next.filter(isRework), { ...arrow, to: [added] }] }],
+      [added, withWorkKind({ instant: true, next: [{ to, ends, atMost }] }, 'model')],
     ];
   });
   return { ...workflow, nodes: Object.fromEntries(entries) };
@@ -69,13 +84,22 @@ export function withoutStep(workflow: Workflow, name: string): Workflow {
   const onward = findOnward(workflow.nodes[name]) ?? END;
   const unchecked = workflow.nodes[name].check ? withCheck(workflow, name, undefined) : workflow;
   const { [name]: _removed, ...nodes } = unchecked.nodes;
-  // Rejections would otherwise go straight back to their check, and nothing would be redone.
-  const losesRework = ({ next = [] }: WorkflowNode): boolean =>
-    nodes[onward]?.check !== undefined && next.some(({ to, ifRejected }) => ifRejected && to.includes(name));
-  const rest = mapNodes(nodes, (node) =>
-    redirect(losesRework(node) ? withoutRejection(node) : node, name, onward),
-  );
-  return connectChecks({ ...workflow, nodes: rest });
+  const redoers = listPredecessors(workflow.nodes, name).filter((source) => !nodes[source].check);
+  /** Work that was sent back to the step goes to those before it, since its check alone would redo nothing. */
+  function sendFurtherBack(branch: Branch): Branch[] {
+    if (!branch.ifRejected || !branch.to.includes(name) || !nodes[onward]?.check) return [branch];
+    const to = [...new Set(branch.to.flatMap((target) => (target === name ? redoers : target)))];
+    return to.length > 0 ? [{ ...branch, to }] : [];
+  }
+  const rest = mapNodes(nodes, (node) => {
+    const next = node.next?.flatMap(sendFurtherBack);
+    return redirect(
+      { ...node, next: next && next.length !== node.next?.length ? rebalance(next) : next },
+      name,
+      onward,
+    );
+  });
+  return { ...workflow, nodes: rest };
 }
 
 export function withName(workflow: Workflow, name: string, text: string): Workflow {

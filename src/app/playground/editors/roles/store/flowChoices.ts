@@ -8,10 +8,11 @@ import {
   type Branch,
   END,
   START,
+  type Topic,
   type Workflow,
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
-import { sendsBack, withRejectionAt } from '../../../../../input/workflow/rejections.ts';
+import { hasVerdicts } from '../../../../../engine/contract/workflowArrows.ts';
 import { reachableFrom } from '../../../../../input/workflow/shape.ts';
 import { readShare } from '../../../../../input/workflow/vocabulary.ts';
 import {
@@ -24,7 +25,7 @@ import {
   successorsOf,
   withNode,
 } from '../../../../../input/workflow/wiring.ts';
-import { withProbability } from './nodeEdits.ts';
+import { withChance } from './nodeEdits.ts';
 
 /** One button of a choice. `apply` returns the workflow with that option. */
 export interface OptionSpec {
@@ -40,10 +41,12 @@ export interface ChoiceSpec {
   label: string;
   /** It stands in the node's row, and not among the details. */
   isInRow?: boolean;
+  /** The open question that it answers. */
+  topic?: Topic;
+  /** The target of the arrow that it is about. */
+  target?: string;
   options: OptionSpec[];
 }
-
-export { withNode };
 
 /**
  * The branches that follow all of a node's arrows. If some loop back and others leave, the loop is taken once
@@ -115,6 +118,19 @@ function listGroupings(workflow: Workflow, name: string): Map<string, Branch[]> 
   return groupings;
 }
 
+/** A regrouped branch with the labels that its arrows had, and with the ending of its only arrow. */
+function withFormerLabels(branch: Branch, former: readonly Branch[]): Branch {
+  const sourceOf = (target: string): Branch | undefined => former.find(({ to }) => to.includes(target));
+  const labels = branch.to.flatMap((target) => {
+    const { label, labels: own = {} } = sourceOf(target) ?? {};
+    const text = Object.hasOwn(own, target) ? own[target] : label;
+    return text ? [[target, text] as const] : [];
+  });
+  if (branch.to.length === 1)
+    return { ...branch, label: labels.at(0)?.[1], ends: sourceOf(branch.to[0])?.ends };
+  return labels.length > 0 ? { ...branch, labels: Object.fromEntries(labels) } : branch;
+}
+
 /** Whether a run follows one of a node's arrows or all of them. */
 function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
@@ -128,7 +144,7 @@ function routingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const options = Array.from(listGroupings(workflow, name), ([label, branches]): OptionSpec => {
     const changed: WorkflowNode = {
       ...node,
-      next: branches,
+      next: branches.map((branch) => withFormerLabels(branch, next)),
       assumed: branches.length > 1 ? [...stillAssumed, 'next'] : stillAssumed,
     };
     return {
@@ -145,10 +161,10 @@ function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const { next = [] } = node;
   const withoutProbabilities = next.map(({ p: _p, ...branch }) => branch);
-  return next.flatMap(({ label = '', p }, index): ChoiceSpec[] => {
+  return next.flatMap(({ label = '', p, ifUsedUp }, index): ChoiceSpec[] => {
     const share = readShare(label);
     // `share` is NaN if the label has no percentage.
-    if (next.length < 2 || !(share <= 1)) return [];
+    if (next.length < 2 || ifUsedUp || !(share <= 1)) return [];
     const isUsed = p !== undefined && Math.abs(p - share) < 1e-6;
     const options: OptionSpec[] = [
       {
@@ -159,7 +175,7 @@ function percentageChoices(workflow: Workflow, name: string): ChoiceSpec[] {
       {
         label: 'Probability',
         isChosen: isUsed,
-        apply: () => withNode(workflow, name, { ...node, next: withProbability(next, index, share) }),
+        apply: () => withNode(workflow, name, { ...node, next: withChance(node, false, index, share) }),
       },
     ];
     return [{ key: 'next', label: `“${label}”`, options }];
@@ -219,22 +235,6 @@ function entryChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   return [{ key: 'entry', label: 'Runs first', options }];
 }
 
-/** Which of a node's branches a check's rejection takes. */
-function rejectionChoice(workflow: Workflow, name: string): ChoiceSpec[] {
-  const node = workflow.nodes[name];
-  const { next = [] } = node;
-  // A loop is the only sensible branch for rejections.
-  if (next.length < 2 || !next.every(isUnbounded)) return [];
-  const options = next.map(
-    ({ to, ifRejected = false }, index): OptionSpec => ({
-      label: to.join(' and '),
-      isChosen: ifRejected,
-      apply: () => withNode(workflow, name, withRejectionAt(node, index)),
-    }),
-  );
-  return [{ key: 'routing', label: 'If rejected', options }];
-}
-
 /** Whether a node at which several paths meet waits for all of them. */
 function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const { join, ...node } = workflow.nodes[name];
@@ -253,6 +253,8 @@ function joinChoice(workflow: Workflow, name: string): ChoiceSpec[] {
 
 /** The choices that apply to a node. Each function above returns an empty list where its choice does not apply. */
 export function listFlowChoices(workflow: Workflow, name: string): ChoiceSpec[] {
-  const branching = sendsBack(workflow.nodes[name]) ? [rejectionChoice] : [routingChoice, percentageChoices];
+  const node = workflow.nodes[name];
+  const hasConditions = hasVerdicts(node) || node.next?.some(({ ifUsedUp }) => ifUsedUp);
+  const branching = hasConditions ? [percentageChoices] : [routingChoice, percentageChoices];
   return [...branching, optionalChoices, joinChoice, entryChoice].flatMap((list) => list(workflow, name));
 }

@@ -7,6 +7,7 @@ import {
   type Ending,
   type Meeting,
   type Topic,
+  type Work,
   type Workflow,
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
@@ -16,7 +17,6 @@ import {
   hasVerdicts,
   listInformed,
   meetsOwnCopies,
-  WORK_BY_MEETING,
 } from '../../../../../engine/contract/workflowArrows.ts';
 import { hasCopies } from '../../../../../engine/contract/workflowRates.ts';
 import { withCopies } from '../../../../../input/workflow/copies.ts';
@@ -45,7 +45,7 @@ const settle = (node: WorkflowNode, field: AssumableField, topic?: Topic): Workf
 });
 
 /** Scales stated chances back to a sum of 1, after a branch has left or joined those that are drawn. */
-function rebalance(next: readonly Branch[]): Branch[] {
+export function rebalance(next: readonly Branch[]): Branch[] {
   const drawn = next.filter(({ ifUsedUp }) => !ifUsedUp);
   const total = drawn.reduce((sum, { p = 0 }) => sum + p, 0);
   if (drawn.some(({ p }) => p === undefined) && total < 1) return [...next];
@@ -72,8 +72,13 @@ function isolate(next: readonly Branch[], { target, branch, label }: Arrow): [Br
  * and if the last arrow of one side becomes "always", all of them go by chance.
  */
 export function withCondition(workflow: Workflow, arrow: Arrow, when: Condition): Workflow {
-  const node = settle(workflow.nodes[arrow.source], 'when', when === 'usedUp' ? undefined : 'rejection');
-  if (when === arrow.when) return withNode(workflow, arrow.source, node);
+  const node = workflow.nodes[arrow.source];
+  if (when === arrow.when)
+    return withNode(
+      workflow,
+      arrow.source,
+      settle(node, 'when', when === 'rejected' ? 'rejection' : undefined),
+    );
   const [branches, index] = isolate(branchesOf(node), arrow);
   const others = branches.filter((branch, i) => i !== index && !branch.ifUsedUp);
   const rejections = others.filter(({ ifRejected }) => ifRejected);
@@ -90,7 +95,8 @@ export function withCondition(workflow: Workflow, arrow: Arrow, when: Condition)
       : branches.map((branch, i) =>
           withBranchCondition(branch, i === index ? when : conditionBeside(branch)),
         );
-  return rewire(workflow, arrow.source, { ...node, next: rebalance(next) });
+  const topic = next.some(({ ifRejected }) => ifRejected) ? 'rejection' : undefined;
+  return rewire(workflow, arrow.source, { ...settle(node, 'when', topic), next: rebalance(next) });
 }
 
 const withTarget = (branch: Branch, { target, label }: Arrow): Branch => ({
@@ -121,16 +127,19 @@ export const withEnding = (workflow: Workflow, arrow: Arrow, ends: Ending): Work
 export const withCounting = (workflow: Workflow, arrow: Arrow, afresh: boolean): Workflow =>
   withBranch(workflow, arrow, 'loop', { afresh });
 
-/** Sets what the results do that meet at a node, or those of its own copies. */
-export function withMeeting(workflow: Workflow, name: string, meeting: Meeting): Workflow {
-  const node = settle(workflow.nodes[name], 'meeting', 'meeting');
-  if (!meetsOwnCopies(node)) return withNode(workflow, name, { ...node, meeting });
-  const work = meeting === 'all' && node.work === 'total' ? 'total' : WORK_BY_MEETING[meeting];
-  return withNode(workflow, name, withCopies(node, { work }));
+/** Sets what the results do that meet at a node. */
+export const withMeeting = (workflow: Workflow, name: string, meeting: Meeting): Workflow =>
+  withNode(workflow, name, { ...settle(workflow.nodes[name], 'meeting', 'meeting'), meeting });
+
+/** Sets what a node's copies do. Unless other paths meet there too, that answers what their results do. */
+export function withWork(workflow: Workflow, name: string, work: Work): Workflow {
+  const node = workflow.nodes[name];
+  const settled = meetsOwnCopies(node) ? settle(node, 'meeting', 'meeting') : node;
+  return withNode(workflow, name, withCopies(settled, { work }));
 }
 
 /** Where a check's verdict is first needed: the nearest node with a choice of branches, or else the check itself. */
-export const findDecision = (nodes: Nodes, name: string): string =>
+const findDecision = (nodes: Nodes, name: string): string =>
   listInformed(nodes, name).find((one) => hasVerdicts(nodes[one]) || branchesOf(nodes[one]).length > 1) ??
   name;
 
@@ -140,20 +149,21 @@ function picks(nodes: Nodes, name: string): boolean {
   return Object.keys(nodes).some((one) => isChoice(one) && listInformed(nodes, one).includes(name));
 }
 
-/** Whether the table offers a check's rates first: the node's own arrows, or those of a test just after it, judge work. */
+/** Whether the table offers a check's rates first: the chart has the node judge or pick, or its own arrows suggest that. */
 export function looksLikeCheck(nodes: Nodes, name: string): boolean {
-  const decision = findDecision(nodes, name);
-  const node = nodes[decision];
-  const isOwn = decision === name || (node.instant && listPredecessors(nodes, decision).includes(name));
+  const node = nodes[name];
+  const before = listPredecessors(nodes, name);
+  if (node.judges || node.meeting === 'pick' || before.some((one) => nodes[one].work === 'best')) return true;
+  // The arrows of a decision just after a check follow that check's verdict.
+  if (before.some((one) => (nodes[one].judges ?? nodes[one].check) && !hasVerdicts(nodes[one]))) return false;
   const repeatsWork = branchesOf(node).some(
-    ({ to, atMost }) =>
-      atMost !== undefined &&
-      listPredecessors(nodes, name).some((one) => to.includes(one) && !nodes[one].tool),
+    ({ to, atMost }) => atMost !== undefined && before.some((one) => to.includes(one) && !nodes[one].tool),
   );
-  const judges = hasVerdicts(node) || node.ask?.includes('rejection') || repeatsWork;
-  const isPicker =
-    nodes[name].meeting === 'pick' || listPredecessors(nodes, name).some((one) => nodes[one].work === 'best');
-  return Boolean(isOwn && judges) || isPicker;
+  return (
+    hasVerdicts(node) ||
+    node.ask?.includes('rejection') === true ||
+    (repeatsWork && branchesOf(node).length > 1)
+  );
 }
 
 /** Sets a check's rates, and changes no arrow. If none says where its rejections go, that is left to be asked. */

@@ -11,6 +11,7 @@ import {
   type WorkflowNode,
   works,
 } from '../../../../../engine/contract/workflow.ts';
+import { meetsOwnCopies } from '../../../../../engine/contract/workflowArrows.ts';
 import { hasCopies } from '../../../../../engine/contract/workflowRates.ts';
 import { type WorkKind, withWorkKind, workKindOf } from '../../../../../input/workflow/nodeKinds.ts';
 import {
@@ -19,10 +20,11 @@ import {
   renameOutputs,
   withOutputsRead,
 } from '../../../../../input/workflow/predecessors.ts';
-import { connectChecks, withCheck } from '../../../../../input/workflow/rejections.ts';
-import { findReached, runsOut } from '../../../../../input/workflow/wiring.ts';
+import { findReached, runsOut, withNode } from '../../../../../input/workflow/wiring.ts';
 import { withCopies } from '../../../../../input/workflow/copies.ts';
-import { type ChoiceSpec, listFlowChoices, type OptionSpec, withNode } from './flowChoices.ts';
+import { type ChoiceSpec, listFlowChoices, type OptionSpec } from './flowChoices.ts';
+import { withCheck, withWork } from './meaning.ts';
+import { listMeaningChoices } from './meaningChoices.ts';
 
 interface NodeOption {
   label: string;
@@ -31,10 +33,8 @@ interface NodeOption {
   choose(): Workflow;
 }
 
-export interface NodeChoice {
-  label: string;
+export interface NodeChoice extends Omit<ChoiceSpec, 'options'> {
   isAssumed: boolean;
-  isInRow?: boolean;
   options: NodeOption[];
 }
 
@@ -70,13 +70,15 @@ const WORK_LABELS: Record<Work, string> = {
 
 function workChoice(workflow: Workflow, name: string): ChoiceSpec {
   const node = workflow.nodes[name];
+  const topic = meetsOwnCopies(node) ? 'meeting' : undefined;
+  const isOpen = topic && node.ask?.includes(topic);
   const options = works.map((work) => ({
     label: WORK_LABELS[work],
-    isChosen: work === (node.work ?? 'each'),
-    // A check that chose among alternatives needs a branch once there are none.
-    apply: () => connectChecks(withNode(workflow, name, withCopies(node, { work }))),
+    isChosen: !isOpen && work === (node.work ?? 'each'),
+    apply: () => withWork(workflow, name, work),
   }));
-  return { key: 'copies', label: 'Copies', isInRow: true, options };
+  const key = node.assumed?.includes('meeting') && topic ? topic : 'copies';
+  return { key, topic, label: 'Copies', isInRow: true, options };
 }
 
 function readingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
@@ -130,18 +132,18 @@ export function listNodeChoices(workflow: Workflow, name: string): NodeChoice[] 
   const specs: ChoiceSpec[] = [];
   if (name !== START) specs.push(modelChoice(workflow, name));
   if (name !== START && !present.instant) {
-    if (hasCopies(present) && !present.check) specs.push(workChoice(workflow, name));
+    if (hasCopies(present) && (!present.check || present.ask?.includes('meeting')))
+      specs.push(workChoice(workflow, name));
     specs.push(fanOutChoice(workflow, name), ...readingChoice(workflow, name));
   }
-  specs.push(...listFlowChoices(workflow, name));
-  return specs.map(({ key, label, isInRow, options }) => ({
-    label,
-    isInRow,
-    isAssumed: present.assumed?.some((one) => one === key) ?? false,
+  specs.push(...listMeaningChoices(workflow, name), ...listFlowChoices(workflow, name));
+  return specs.map(({ options, ...spec }) => ({
+    ...spec,
+    isAssumed: present.assumed?.some((one) => one === spec.key) ?? false,
     options: options.map((option) => ({
       label: option.label,
       isChosen: option.isChosen,
-      choose: () => confirmField(option.isChosen ? workflow : option.apply(), name, key),
+      choose: () => confirmField(option.isChosen ? workflow : option.apply(), name, spec.key),
     })),
   }));
 }

@@ -1,4 +1,5 @@
 /** The numbers of a workflow's node that the page can edit. */
+import { sum } from 'd3';
 import { parseTypedNumber } from '../../../../common/store/typedNumber.ts';
 import {
   type Amount,
@@ -10,6 +11,7 @@ import {
   type Workflow,
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
+import { conditionOf, findSteered, listChances } from '../../../../../engine/contract/workflowArrows.ts';
 import { withContext } from '../../../../../input/report.ts';
 import { formatNumber } from '../../../../common/format.ts';
 import { parseQuantity } from '../../../../common/store/quantity.ts';
@@ -31,6 +33,8 @@ export interface NodeField {
   isAssumed: boolean;
   /** It stands in the node's row, and not among the details. */
   isInRow?: boolean;
+  /** The targets of the branch that it is about. */
+  targets?: readonly string[];
   /** The workflow with this field set. Throws a RangeError if the text is not a value that it can have. */
   set(text: string): Workflow;
 }
@@ -40,6 +44,7 @@ interface FieldSpec {
   key?: AssumableField;
   label: string;
   isInRow?: boolean;
+  targets?: readonly string[];
   value: number | string;
   suffix?: string;
   min?: number;
@@ -76,74 +81,82 @@ function amountField(key: AmountKey, label: string, amount: Amount = 0): FieldSp
   };
 }
 
-/** Copies that divide a job have an amount for all of them, and one that each call adds. A row shows a plain time. */
+/** Copies that divide a job have an amount for all of them, and one that each call adds. A row shows a plain time, or else that of the job. */
 function amountFields(node: WorkflowNode, key: AmountKey, label: string): FieldSpec[] {
   const law = asLaw(node[key]);
-  if (!dividesByWidth(node)) {
-    const isPlain = Object.keys(law.per ?? {}).length === 0;
-    return [{ ...amountField(key, label, node[key]), isInRow: key === 'seconds' && isPlain }];
-  }
+  const isPlainTime = key === 'seconds' && Object.values(law.per ?? {}).every((factor) => factor === 0);
+  if (!dividesByWidth(node)) return [{ ...amountField(key, label, node[key]), isInRow: isPlainTime }];
   const { '1/width': shared = 0, ...per } = law.per ?? {};
   const perCall = amountField(key, `${label} per call`, { ...law, per });
   return [
     {
       ...amountField(key, `${label} of the job`, shared),
-      isInRow: key === 'seconds',
+      isInRow: key === 'seconds' && shared > 0,
       change: (value) => ({ [key]: { ...law, per: { ...per, '1/width': value } } }),
     },
-    { ...perCall, change: (base) => ({ [key]: { ...law, base } }) },
+    { ...perCall, isInRow: isPlainTime, change: (base) => ({ [key]: { ...law, base } }) },
   ];
 }
 
-/** Branches without a probability share equally what the others leave. */
-function probabilitiesOf(next: readonly Branch[]): number[] {
-  const stated = next.reduce((sum, { p = 0 }) => sum + p, 0);
-  const open = next.filter(({ p }) => p === undefined).length;
-  return next.map(({ p }) => p ?? Math.max(0, 1 - stated) / open);
+/** The indices of the branches among which chance decides, with the one at `index`. */
+function listRivals(node: WorkflowNode, isSteered: boolean, index: number): number[] {
+  const { next = [] } = node;
+  const isRival = (branch: Branch): boolean =>
+    !branch.ifUsedUp && (!isSteered || conditionOf(node, branch) === conditionOf(node, next[index]));
+  return next[index].ifUsedUp ? [] : [...next.keys()].filter((i) => isRival(next[i]));
 }
 
-/** The other branches share the rest in their present proportions. */
-export function withProbability(next: readonly Branch[], index: number, p: number): Branch[] {
-  const before = probabilitiesOf(next);
-  const others = before.reduce((sum, one, i) => (i === index ? sum : sum + one), 0);
-  const shareOf = (i: number): number => (others > 0 ? before[i] / others : 1 / (next.length - 1));
-  return next.map((branch, i) => ({
-    ...branch,
-    p: Number((i === index ? p : (1 - p) * shareOf(i)).toPrecision(6)),
-  }));
+/** The branches, with the chance `p` for one of them. Its rivals share the rest in their present proportions. */
+export function withChance(node: WorkflowNode, isSteered: boolean, index: number, p: number): Branch[] {
+  const { next = [] } = node;
+  const rivals = listRivals(node, isSteered, index);
+  const before = listChances(node, isSteered);
+  const others = sum(rivals, (i) => (i === index ? 0 : before[i]));
+  const shareOf = (i: number): number => (others > 0 ? before[i] / others : 1 / (rivals.length - 1));
+  // The rivals together keep their weight, which decides until a check has its rates.
+  const weights = listChances(node, false);
+  const weight = sum(rivals, (i) => weights[i]) || 1;
+  for (const i of rivals) weights[i] = weight * (i === index ? p : (1 - p) * shareOf(i));
+  const total = sum(next, ({ ifUsedUp }, i) => (ifUsedUp ? 0 : weights[i]));
+  return next.map((branch, i) =>
+    branch.ifUsedUp ? branch : { ...branch, p: Number((weights[i] / total).toPrecision(6)) },
+  );
 }
 
-function branchFields(next: readonly Branch[]): FieldSpec[] {
-  // A check's verdict decides on its branch, and chance only among the others.
-  const drawn = next.filter(({ ifRejected }) => !ifRejected);
-  function withChance(branch: Branch, p: number): Branch[] {
-    const changed = withProbability(drawn, drawn.indexOf(branch), p);
-    return next.map((one) => (one.ifRejected ? one : changed[drawn.indexOf(one)]));
-  }
+/** A control is known by its label, so equal names get numbers. */
+export function numberNamesake(names: readonly string[], index: number): string {
+  const namesakes = [...names.keys()].filter((i) => names[i] === names[index]);
+  return namesakes.length > 1 ? `${names[index]} (${namesakes.indexOf(index) + 1})` : names[index];
+}
+
+function branchFields(node: WorkflowNode, isSteered: boolean): FieldSpec[] {
+  const { next = [] } = node;
+  const names = next.map(
+    ({ to: [first, ...others] }) => `To ${others.length > 0 ? `${first} and ${others.length} more` : first}`,
+  );
   return next.flatMap((branch, index) => {
-    const [first, ...others] = branch.to;
-    const targets = others.length > 0 ? `${first} and ${others.length} more` : first;
+    const name = numberNamesake(names, index);
     const fields: FieldSpec[] = [];
-    if (drawn.length > 1 && !branch.ifRejected)
+    if (listRivals(node, isSteered, index).length > 1)
       fields.push({
         key: 'next',
-        label: `To ${targets}`,
-        value: 100 * probabilitiesOf(drawn)[drawn.indexOf(branch)],
-        suffix: branch.label ? `% (${branch.label})` : '%',
+        label: name,
+        value: 100 * listChances(node, isSteered)[index],
+        suffix: '%',
         max: 100,
-        change: (percent) => ({ next: withChance(branch, percent / 100) }),
+        change: (percent) => ({ next: withChance(node, isSteered, index, percent / 100) }),
       });
     if (branch.atMost !== undefined)
       fields.push({
         key: 'loop',
-        label: `To ${targets} at most`,
+        label: `${name} at most`,
         value: branch.atMost,
         suffix: 'times',
         max: MAX_CALLS,
         isWhole: true,
         change: (atMost) => ({ next: next.with(index, { ...branch, atMost }) }),
       });
-    return fields;
+    return fields.map((field) => ({ ...field, targets: branch.to }));
   });
 }
 
@@ -208,9 +221,12 @@ export function listNodeFields(workflow: Workflow, name: string, defaults: NodeD
   const { assumed = [], ...node } = workflow.nodes[name];
   // The start and an instant node make no call, so they have only their branches.
   const isWork = name !== START && !node.instant;
-  const specs = [...(isWork ? callFields(node, defaults) : []), ...branchFields(node.next ?? [])];
+  const specs = [
+    ...(isWork ? callFields(node, defaults) : []),
+    ...branchFields(node, findSteered(workflow.nodes).has(name)),
+  ];
   return specs.map((spec) => {
-    const { key, label, isInRow, value, suffix = '' } = spec;
+    const { key, label, isInRow, targets, value, suffix = '' } = spec;
     const stillAssumed = assumed.filter((other) => other !== key);
     return {
       label,
@@ -220,6 +236,7 @@ export function listNodeFields(workflow: Workflow, name: string, defaults: NodeD
           : String(value),
       suffix,
       isInRow,
+      targets,
       isAssumed: assumed.some((one) => one === key),
       set(text) {
         const edited = {

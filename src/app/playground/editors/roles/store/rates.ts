@@ -8,9 +8,9 @@ import {
   type WorkflowNode,
 } from '../../../../../engine/contract/workflow.ts';
 import { withWorkKind, workKindOf } from '../../../../../input/workflow/nodeKinds.ts';
-import { withCheck } from '../../../../../input/workflow/rejections.ts';
+import { withNode } from '../../../../../input/workflow/wiring.ts';
 import { parseTypedNumber } from '../../../../common/store/typedNumber.ts';
-import { withNode } from './flowChoices.ts';
+import { withCheck } from './meaning.ts';
 
 export const RATE_LABELS = { accuracy: 'Accuracy', catches: 'Catches', falseRejections: 'False rejections' };
 export type RateKey = keyof typeof RATE_LABELS;

@@ -4,10 +4,11 @@
  * edge crosses a layer that it skips). The start and the end are the terminals. A loop is an edge that leads back,
  * and has a lane of its own under the boxes.
  */
-import { pairs, range, sum } from 'd3';
+import { max, pairs, range, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
 import { Memo } from '../../../drawing/draw/memo.ts';
 import { clamp, type Point, type Rect } from '../../../drawing/draw/surface.ts';
+import { type Caption, captionOfJunction, hasWords, LINE_HEIGHT, measureCaption } from './captions.ts';
 import { type Layering, sortIntoLayers } from './layers.ts';
 import { fitName } from './names.ts';
 
@@ -32,7 +33,11 @@ const LOOP_LANE = 20;
 /** The shares of the height that the lanes of all loops, and the gaps in a crowded layer, may take. */
 const MAX_LOOPS_SHARE = 0.3;
 const MAX_GAPS_SHARE = 0.2;
-const CURVE_POINTS = 12;
+/** The gaps that hold captions may grow by this share of the whole length. */
+const MAX_CAPTIONS_SHARE = 0.4;
+/** Around a caption: across, for the arrowhead too. */
+const CAPTION_MARGIN = { across: 18, downwards: 6 };
+export const CURVE_POINTS = 12;
 
 export interface Geometry {
   /** By vertex: the start, the nodes, the end and then the waypoints. */
@@ -92,29 +97,53 @@ interface Spacing {
   gap: number;
   /** The distance from the start to the first layer, and from the last to the end. */
   endGap: number;
+  /** What each gap gets on top of that for its captions, from the one after the start on. */
+  captionGaps: number[];
   laneHeight: number;
   /** The height that the lanes leave for the boxes. */
   room: number;
 }
 
+/** By gap between layers: the captions of the forward edges that begin there, and of the junctions after it. */
+function listCaptions({ nodes, edges }: WorkflowScene, { layers, routes }: Layering): Caption[][] {
+  return pairs(layers, (before, after) => [
+    ...edges.filter(({ from }, index) => routes[index] && before.includes(from)),
+    ...after.flatMap((vertex) => nodes[vertex - 1] ?? []).map(captionOfJunction),
+  ]).map((captions) => captions.filter(hasWords));
+}
+
+/** How much each gap must grow to have the length that it `needs`. The layers shrink, and with them the other gaps. */
+function widenGaps(needs: readonly number[], gapIn: (length: number) => number, length: number): number[] {
+  const lackIn = (rest: number): number[] => needs.map((need) => Math.max(0, need - gapIn(rest)));
+  const lacks = lackIn(length - sum(lackIn(length - sum(lackIn(length)))));
+  const share = Math.min(1, (MAX_CAPTIONS_SHARE * length) / sum(lacks));
+  return lacks.map((lack) => share * lack);
+}
+
+/** `needs` are the lengths that the gaps' captions need. */
 function measureSpacing(
-  { nodes, edges }: WorkflowScene,
+  { nodes }: WorkflowScene,
   { layers, routes }: Layering,
   rect: Rect,
   maxThickness: number,
+  needs: readonly number[],
 ): Spacing {
   const loopCount = routes.filter((route) => route === null).length;
   const laneHeight = Math.min(LOOP_LANE, (MAX_LOOPS_SHARE * rect.height) / Math.max(1, loopCount));
   const nodeLayers = layers.length - 2;
-  const thickness = Math.min(thicknessOf(nodeLayers, rect.width), maxThickness);
-  const gap = (rect.width - 2 * TERMINAL_SIZE - nodeLayers * thickness) / (nodeLayers + 1);
+  const thicknessIn = (length: number): number => Math.min(thicknessOf(nodeLayers, length), maxThickness);
+  const gapIn = (length: number): number =>
+    (length - 2 * TERMINAL_SIZE - nodeLayers * thicknessIn(length)) / (nodeLayers + 1);
+  const captionGaps = widenGaps(needs, gapIn, rect.width);
+  const length = rect.width - sum(captionGaps);
+  const [thickness, gap] = [thicknessIn(length), gapIn(length)];
   const isParallel = (vertex: number): boolean => nodes[vertex - 1]?.copies.length > 1;
   const hasPlainEnds = [layers[1], layers[nodeLayers]].every(
     (layer) => layer.length === 1 && !isParallel(layer[0]),
   );
-  const canShorten = hasPlainEnds && layers.flat().some(isParallel) && edges.every(({ label }) => !label);
+  const canShorten = hasPlainEnds && layers.flat().some(isParallel) && sum(needs) === 0 && loopCount === 0;
   const endGap = canShorten ? Math.min(gap, SHORT_GAP) : gap;
-  return { thickness, gap, endGap, laneHeight, room: rect.height - laneHeight * loopCount };
+  return { thickness, gap, endGap, captionGaps, laneHeight, room: rect.height - laneHeight * loopCount };
 }
 
 /** The width of each layer of nodes. Parallel copies get what single calls can spare, because their lengths are compared. */
@@ -142,10 +171,12 @@ function placeBoxes(
   nodeHeights: readonly number[],
   layerWidths: readonly number[],
   rect: Rect,
-  { gap, endGap, room }: Spacing,
+  { gap, endGap, captionGaps, room }: Spacing,
 ): Rect[] {
   const widths = [TERMINAL_SIZE, ...layerWidths, TERMINAL_SIZE];
-  const gaps = [endGap, ...layerWidths.slice(1).map(() => gap), endGap];
+  const gaps = [endGap, ...layerWidths.slice(1).map(() => gap), endGap].map(
+    (usual, i) => usual + captionGaps[i],
+  );
   const boxes: Rect[] = [];
   for (const [depth, layer] of layers.entries()) {
     const isTerminal = depth === 0 || depth === layers.length - 1;
@@ -190,15 +221,14 @@ function traceLoop(
   ];
 }
 
-/** Lays out from left to right, in layers of at most `maxThickness`. */
+/** Lays out from left to right. */
 function arrange(
   scene: WorkflowScene,
   layering: Layering,
   rect: Rect,
-  maxThickness: number,
+  spacing: Spacing,
   nodeHeights: readonly number[],
 ) {
-  const spacing = measureSpacing(scene, layering, rect, maxThickness);
   const boxes = placeBoxes(layering.layers, nodeHeights, shareWidth(scene, layering, spacing), rect, spacing);
   const lines: Point[][] = [];
   let nextLane = 0;
@@ -211,16 +241,19 @@ function arrange(
 }
 
 export function layOutWorkflow(scene: WorkflowScene, layering: Layering, rect: Rect): Geometry {
-  const count = layering.layers.length - 2;
-  const width = Math.min(thicknessOf(count, rect.width), MAX_BOX_WIDTH);
+  const captions = listCaptions(scene, layering);
+  const widths = captions.map((list) => max(list, (one) => measureCaption(one) + CAPTION_MARGIN.across) ?? 0);
+  const heights = captions.map(({ length }) => (length > 0 ? LINE_HEIGHT + CAPTION_MARGIN.downwards : 0));
+  const across = measureSpacing(scene, layering, rect, MAX_BOX_WIDTH, widths);
+  const downwards = measureSpacing(scene, layering, transpose(rect), MAX_DOWNWARD_HEIGHT, heights);
   const cutsName =
-    width < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => fitName(name, width) === undefined);
-  const isDownwards = cutsName && thicknessOf(count, rect.height) >= MIN_BOX_HEIGHT;
+    across.thickness < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => !fitName(name, across.thickness));
+  const isDownwards = cutsName && thicknessOf(captions.length - 1, rect.height) >= MIN_BOX_HEIGHT;
   if (!isDownwards)
-    return { ...arrange(scene, layering, rect, MAX_BOX_WIDTH, scene.nodes.map(fullHeight)), isDownwards };
+    return { ...arrange(scene, layering, rect, across, scene.nodes.map(fullHeight)), isDownwards };
   // A downward layout is a left-to-right one with x and y swapped, so widths take the place of heights.
   const nodeWidths = scene.nodes.map(() => MAX_BOX_WIDTH);
-  const { boxes, lines } = arrange(scene, layering, transpose(rect), MAX_DOWNWARD_HEIGHT, nodeWidths);
+  const { boxes, lines } = arrange(scene, layering, transpose(rect), downwards, nodeWidths);
   return {
     boxes: boxes.map(transpose),
     lines: lines.map((line) => line.map(({ x, y }) => ({ x: y, y: x }))),

@@ -17,6 +17,7 @@ import type { Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../drawing/draw/shapes.ts';
 import { clamp, FONT_SIZE, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import { drawFittedText, type ScenePainter } from '../scenePainter.ts';
+import { captionOfJunction } from './captions.ts';
 import { BOX_PADDING, HEADER_HEIGHT, NOTE_HEIGHT } from './geometry.ts';
 import { fitName, NAME_MARGIN } from './names.ts';
 
@@ -299,6 +300,7 @@ export function describeNode(node: PicturedNode): string[] {
       .slice(-1)
       .map((seconds) => `The slowest copy averages ${formatSeconds(seconds)}`),
     ...(model ? [`${model} model`] : []),
+    ...(node.meeting ? [`Where its paths meet: ${captionOfJunction(node).meaning}`] : []),
     ...(isInstant ? ['Stands for no work'] : []),
     ...(visits > 1 ? [`Pass ${visits}`] : []),
     ...(isCritical ? ['On the critical path'] : []),

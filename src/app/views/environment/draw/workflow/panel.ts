@@ -5,28 +5,43 @@
  */
 import { max, sort, sum } from 'd3';
 import type { WorkflowScene } from '../../../../../engine/contract/scene.ts';
-import { LabelPlacer, listShorterForms } from '../../../drawing/draw/labels.ts';
+import { END } from '../../../../../engine/contract/workflow.ts';
+import { LabelPlacer } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { arrow, circle } from '../../../drawing/draw/shapes.ts';
-import { clamp, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
-import type { DrawnPanel, HitArea, Panel, PanelContext } from '../panel.ts';
+import { clamp, padRect, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from '../panel.ts';
 import { ScenePainter } from '../scenePainter.ts';
-import { curve, fullHeight, type Geometry, layeringOf, layOutWorkflow, pointAlong } from './geometry.ts';
+import {
+  captionOfJunction,
+  hasWords,
+  LINE_HEIGHT,
+  type Place,
+  placeCaption,
+  readCaption,
+} from './captions.ts';
+import {
+  CURVE_POINTS,
+  curve,
+  fullHeight,
+  type Geometry,
+  layeringOf,
+  layOutWorkflow,
+  pointAlong,
+} from './geometry.ts';
 import type { Layering } from './layers.ts';
 import { CRITICAL_WIDTH, describeNode, drawDiscNode, drawNode, fitsDisc } from './node.ts';
 import { describeProvider, drawProvider, PROVIDER_HEIGHT } from './provider.ts';
 
 /** A hand-off takes no time. Its dot crosses the edge in this share of the visible time range. */
 const FLIGHT_SHARE = 0.025;
-/** Where along its edge a label is tried. */
+/** Where along its edge a caption is tried, after the gap in which the edge begins. */
 const LABEL_SHARES = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8];
-/** On the edge, or else beside it. */
-const LABEL_OFFSETS = [
-  [0, 0],
-  [0, -15],
-  [0, 15],
-  [24, 0],
-];
+/** On a line, or else beside it. */
+const SIDES = {
+  across: [0, -1, 1].map((y) => ({ x: 0, y })),
+  downwards: [1, -1, 0].map((x) => ({ x, y: 0 })),
+};
 /** No label covers this much around the tip of an arrow. */
 const ARROW_ROOM = 8;
 /** A line to or from a copy ends level, for its arrowhead. Lower copies have no room for one. */
@@ -80,11 +95,12 @@ function listStrands(
   { lines, isDownwards }: Geometry,
   cells: readonly Rect[][],
 ): Strand[] {
-  return edges.flatMap(({ from, to, label, isCritical, secondsAgo }, index): Strand[] => {
+  return edges.flatMap((edge, index): Strand[] => {
+    const { from, to, isCritical, secondsAgo } = edge;
     const line = lines[index];
     const whole = [{ line, isCritical, secondsAgo }];
     const parallel = [from - 1, to - 1].filter((node) => cells[node]?.length > 1);
-    if (isDownwards || label || routes[index]?.length !== 2 || parallel.length !== 1) return whole;
+    if (isDownwards || hasWords(edge) || routes[index]?.length !== 2 || parallel.length !== 1) return whole;
     const [node] = parallel;
     if (cells[node].some(({ x }) => x !== cells[node][0].x)) return whole;
     const [tail, tip] = [line[0], line[line.length - 1]];
@@ -130,24 +146,59 @@ function drawTerminals(
   }
 }
 
-function labelEdges(
+/** Where an edge's caption may go: the middle of its first gap, where it parts from its siblings, or further along. */
+function listPlaces(line: readonly Point[], isLoop: boolean, isDownwards: boolean): Place[] {
+  const parting = isLoop ? [] : [line[CURVE_POINTS / 2]];
+  const points = [...parting, ...LABEL_SHARES.map((share) => pointAlong(line, share))];
+  // Outwards first, so that the captions of a fork part as its arrows do.
+  const goesLeft = !isLoop && line[CURVE_POINTS].x < line[0].x - 1;
+  const sides = isDownwards ? SIDES.downwards.map(({ x, y }) => ({ x: goesLeft ? -x : x, y })) : SIDES.across;
+  return points.flatMap((point) => sides.map((side) => ({ ...point, side })));
+}
+
+/** Writes the captions of the junctions and the edges, and returns their areas. */
+function drawMeanings(
   labels: LabelPlacer,
   palette: Palette,
-  { edges }: WorkflowScene,
-  { lines }: Geometry,
-): void {
-  const style = { fill: palette.ink, anchor: 'middle' } as const;
-  for (const { x, y } of lines.map((line) => line[line.length - 1])) labels.reserveDisc(x, y, ARROW_ROOM);
-  for (const [index, { label }] of edges.entries()) {
-    if (label === '') continue;
-    const points = LABEL_SHARES.map((share) => pointAlong(lines[index], share));
-    const places = LABEL_OFFSETS.flatMap(([dx, dy]) => points.map(({ x, y }) => ({ x: x + dx, y: y + dy })));
-    // The longest form of the label goes in the first place that has room for it.
-    const isPlaced = listShorterForms(label).some((text) =>
-      places.some(({ x, y }) => labels.place(text, x, y, style)),
+  scene: WorkflowScene,
+  { routes }: Layering,
+  { boxes, lines, isDownwards }: Geometry,
+): HitArea[] {
+  const around = ({ x, y }: Point): Rect => boxAround({ x, y, radius: ARROW_ROOM });
+  if (!isDownwards)
+    for (const { x, y } of lines.map((line) => line[line.length - 1])) labels.reserveDisc(x, y, ARROW_ROOM);
+  const junctions = scene.nodes.flatMap((node, row): HitArea[] => {
+    if (!node.meeting) return [];
+    const { x, y, width, height } = boxes[row + 1];
+    const entry = isDownwards
+      ? { x: x + width / 2, y: y - LINE_HEIGHT / 2 - 3 }
+      : { x: x - ARROW_ROOM, y: y + height / 2 };
+    const sides = isDownwards ? SIDES.downwards.toReversed() : [0, -1, 1].map((side) => ({ x: -1, y: side }));
+    const caption = captionOfJunction(node);
+    const rect = placeCaption(
+      labels,
+      palette,
+      caption,
+      sides.map((side) => ({ ...entry, side })),
     );
-    if (!isPlaced) labels.surface.omit?.(label);
-  }
+    const describe = (): string[] => [`Paths that meet at ${node.name}`, caption.meaning];
+    return [{ rect: rect ?? around(entry), part: { kind: 'junction', node: node.name }, describe }];
+  });
+  const arrows = scene.edges.flatMap((edge, index): HitArea[] => {
+    const line = lines[index];
+    const places = hasWords(edge) && listPlaces(line, !routes[index], isDownwards);
+    const rect = (places && placeCaption(labels, palette, edge, places)) || around(pointAlong(line, 0.5));
+    if (edge.from === 0 || edge.isImplied) return [];
+    const [node, target] = [scene.nodes[edge.from - 1].name, scene.nodes[edge.to - 1]?.name ?? END];
+    const describe = (): string[] => [
+      `${node} to ${nameVertex(scene, edge.to)}`,
+      readCaption(edge) || 'always',
+    ];
+    return [{ rect, line, part: { kind: 'arrow', node, target }, describe }];
+  });
+  const end = boxes[scene.nodes.length + 1];
+  const describe = (): string[] => ['End', 'A path ends as done, failed or aside'];
+  return [...arrows, ...junctions, { rect: padRect(end, 3), part: { kind: 'end' }, describe }];
 }
 
 function drawHandOffs(surface: Surface, { palette, range }: PanelContext, strands: readonly Strand[]): void {
@@ -167,7 +218,7 @@ const nameVertex = ({ nodes }: WorkflowScene, vertex: number): string =>
 const listTargets = (scene: WorkflowScene, vertex: number): string =>
   scene.edges
     .filter(({ from }) => from === vertex)
-    .map(({ to, label }) => nameVertex(scene, to) + (label && ` (${label})`))
+    .map((edge) => nameVertex(scene, edge.to) + (hasWords(edge) ? ` (${readCaption(edge)})` : ''))
     .join(', ');
 
 function drawWorkflow(
@@ -201,7 +252,7 @@ function drawWorkflow(
     const describe = (): string[] => [...describeNode(node), `Leads to ${listTargets(scene, row + 1)}`];
     return { rect: box, node: node.name, describe };
   });
-  labelEdges(labels, palette, scene, geometry);
+  const parts = drawMeanings(labels, palette, scene, layering, geometry);
   drawTerminals(surface, palette, labels, scene, geometry);
   drawHandOffs(surface, context, strands);
   if (provider) {
@@ -210,7 +261,7 @@ function drawWorkflow(
     areas.push({ rect: strip, describe: () => describeProvider(provider) });
   }
   return {
-    areas,
+    areas: [...areas, ...parts],
     legend: painter.legend,
     description: areas.map((area) => `${area.describe().join('. ')}.`).join(' '),
   };

@@ -33,7 +33,6 @@ export interface PlannedBranch {
   /** Indices of the next nodes. Empty if the branch leads only to the end. */
   to: number[];
   when: Condition;
-  ifRejected?: boolean;
   /** The probability of taking this branch, among those that can be taken in its place. */
   p: number;
   /** How often one run may take it. A branch is unbounded if this is Infinity. */
@@ -116,7 +115,6 @@ function planBranches(
       .filter((target) => target !== END)
       .map((target) => findNode(names, target, `${name}.next[${index}].to`)),
     when: conditionOf(node, branch),
-    ifRejected: branch.ifRejected,
     p: chances[index],
     atMost: branch.atMost ?? Infinity,
     afresh: branch.afresh ?? false,

@@ -6,14 +6,16 @@
  */
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
+import type { WorkflowNode } from '../../../../contract/workflow.ts';
+import { meetsOwnCopies } from '../../../../contract/workflowArrows.ts';
 import type {
   BucketLevel,
   PicturedCopy,
-  PicturedEdge,
   PicturedNode,
   ProviderLoad,
 } from '../../../../contract/workflowPicture.ts';
 import { hasAccuracy, modelOf } from '../../../../contract/workflowRates.ts';
+import { describeEdges } from './edges.ts';
 import { type FinishTimes, listCallEnds, meanFinishTimes } from './finishTimes.ts';
 import { ganttScene } from './ganttScene.ts';
 import {
@@ -27,7 +29,7 @@ import {
   stateOf,
 } from './moment.ts';
 import { type Settings, type Values, writtenPlanOf } from './params.ts';
-import { copiesOf, type Plan, type PlannedBranch, type PlannedNode, usesWidth } from './plan.ts';
+import { copiesOf, type Plan, usesWidth } from './plan.ts';
 import { type Bucket, refill, requestBucket, type Span, tokenBucket } from './provider.ts';
 import { serverOf, stepSeconds } from './server.ts';
 import type { WorkflowState } from './state.ts';
@@ -103,9 +105,16 @@ function describeNodes(
       visits: visits.length,
       isCritical: criticalNodes.has(index),
       ...(node.written.instant && { isInstant: true }),
+      ...describeJunction(workflow.nodes[node.name]),
       isAssumed: Boolean(node.written.assumed?.length),
     };
   });
+}
+
+function describeJunction(node: WorkflowNode): Pick<PicturedNode, 'meeting'> {
+  if (meetsOwnCopies(node)) return {};
+  if (node.ask?.includes('meeting')) return { meeting: 'open' };
+  return node.join || node.meeting ? { meeting: node.meeting ?? 'all' } : {};
 }
 
 /** For each call that has begun: its latest span, and its total wait at the provider's limits. */
@@ -159,71 +168,6 @@ function describeCall(
   const bar = { state, progress: seconds / visitSeconds, waitShare: waitSeconds / visitSeconds };
   if (state === 'running') return bar;
   return { ...bar, isCritical, seconds, idleShare: (Math.min(time, end) - span.to) / visitSeconds };
-}
-
-const edgeKey = (from: number, to: number): string => `${from} ${to}`;
-
-/**
- * Edges join indices of the plan's nodes, and the index after the last node stands for the end. `elapsed` is
- * the time since the run started, which keeps growing after it has ended.
- */
-function describeEdges({ nodes }: Plan, moment: Moment, elapsed: number): PicturedEdge[] {
-  const end = nodes.length;
-  const takenAt = findTakenEdges(moment, end);
-  const criticalEdges = findCriticalEdges(moment, end);
-  const targetsOf = ({ to }: PlannedBranch): number[] => (to.length > 0 ? to : [end]);
-  const edges: PicturedEdge[] = [];
-  for (const [from, node] of nodes.entries()) {
-    const targets = new Set(node.branches.flatMap(targetsOf));
-    // A node that has used up all of its branches leads to the end.
-    if (node.branches.every(({ atMost, ifRejected }) => ifRejected ?? atMost < Infinity)) targets.add(end);
-    for (const to of targets) {
-      const branchesOnEdge = node.branches.filter((branch) => targetsOf(branch).includes(to));
-      const at = takenAt.get(edgeKey(from, to));
-      edges.push({
-        from,
-        to,
-        label: labelEdge(node, branchesOnEdge),
-        secondsAgo: at === undefined ? undefined : elapsed - at,
-        isCritical: at !== undefined && criticalEdges.has(edgeKey(from, to)),
-      });
-    }
-  }
-  return edges;
-}
-
-/** When the run last took each edge, by `edgeKey`. */
-function findTakenEdges(
-  { run: { visits, readyAt, endedAt }, time }: Moment,
-  end: number,
-): Map<string, number> {
-  const takenAt = new Map<string, number>();
-  for (const [visit, { node, sources, isLast }] of visits.entries()) {
-    if (readyAt[visit] > time) continue;
-    for (const source of sources) takenAt.set(edgeKey(visits[source].node, node), readyAt[visit]);
-    if (isLast && endedAt[visit] <= time) takenAt.set(edgeKey(node, end), endedAt[visit]);
-  }
-  return takenAt;
-}
-
-function findCriticalEdges({ run, criticalVisits, isOver }: Moment, end: number): Set<string> {
-  const path = criticalVisits.map((visit) => run.visits[visit].node);
-  if (isOver && !run.hasFailed) path.push(end);
-  return new Set(path.slice(1).map((to, index) => edgeKey(path[index], to)));
-}
-
-/** A label such as "50%, at most 3×". It is empty for an edge that is always taken. */
-function labelEdge({ branches, written }: PlannedNode, branchesOnEdge: readonly PlannedBranch[]): string {
-  if (branchesOnEdge.length === 0) return '';
-  const probability = branchesOnEdge.reduce((sum, { p }) => sum + p, 0);
-  const maxUses = branchesOnEdge.reduce((sum, { atMost }) => sum + atMost, 0);
-  const clauses: string[] = [];
-  const drawnCount = branches.filter(({ ifRejected }) => !ifRejected).length;
-  if (branchesOnEdge.some(({ ifRejected }) => ifRejected)) clauses.push('if rejected');
-  else if (branchesOnEdge.length < drawnCount) clauses.push(`${Math.round(100 * probability)}%`);
-  if (maxUses < Infinity) clauses.push(`at most ${maxUses}×`);
-  if (clauses.length > 0 && written.assumed?.includes('next')) clauses.push('assumed');
-  return clauses.join(', ');
 }
 
 /** The load on the LLM provider. Undefined if it has no limit (each is 0) and is not a shared server. */

@@ -1,0 +1,71 @@
+/** Takes the answer's place while a rated chart leaves open something that its success depends on. */
+import { type ReactNode, useId } from 'react';
+import type { WorkflowNode } from '../../../../engine/contract/workflow.ts';
+import {
+  listOpenQuestions,
+  meetsOwnCopies,
+  type Question,
+} from '../../../../engine/contract/workflowArrows.ts';
+import { focusMainView } from '../../../common/focus.ts';
+import type { SourceParts } from '../../source.ts';
+import { type EditedWorkflow, useNodeEditor, useWorkflow } from './useNodeEditor.ts';
+import './roles.css';
+
+function wordQuestion({ node: name, topic }: Question, node: WorkflowNode): string {
+  if (topic === 'rejection') return `Which arrow does a rejection take at ${name}?`;
+  return meetsOwnCopies(node)
+    ? `What do the copies of ${name} do?`
+    : `What happens to the results that meet at ${name}?`;
+}
+
+function Asked({
+  edited,
+  question,
+  count,
+}: {
+  edited: EditedWorkflow;
+  question: Question;
+  count: number;
+}): ReactNode {
+  const id = useId();
+  const editor = useNodeEditor(edited, question.node);
+  const choice = editor.choices.find(({ topic }) => topic === question.topic);
+  if (!choice) return null;
+  return (
+    <div className="role-question" role="group" aria-labelledby={id}>
+      <p role="status">
+        <span id={id}>{wordQuestion(question, edited.workflow.nodes[question.node])}</span>{' '}
+        <small className="muted">Success depends on {count > 1 ? `${count} answers` : 'it'}.</small>
+      </p>
+      {choice.options.map(({ label }) => (
+        <button
+          key={label}
+          type="button"
+          className="button"
+          onClick={() => {
+            // The pressed button goes.
+            focusMainView();
+            editor.choose(choice, label);
+          }}
+        >
+          {label}
+        </button>
+      ))}
+      {editor.error && <p className="control-error">{editor.error}</p>}
+    </div>
+  );
+}
+
+function FirstQuestion(): ReactNode {
+  const edited = useWorkflow();
+  const questions = listOpenQuestions(edited.workflow);
+  return questions.length > 0 && <Asked edited={edited} question={questions[0]} count={questions.length} />;
+}
+
+export const questionParts: SourceParts = () => ({
+  Headline: FirstQuestion,
+  Scaling: FirstQuestion,
+  Scorer: undefined,
+  Why: undefined,
+  hidesCharts: true,
+});
