@@ -23,11 +23,16 @@ function listRemedyChanges({ catalog, controls, present }: TrialSetup): SingleCh
 
 const resultOf = (trial: Trial): Result => ({ ...trial, outcomes: trial.outcomes.map(Number) });
 
+export interface BestChange extends SingleChange {
+  /** What it does to the curve's mean, as a share of the present one. Infinite if that is 0. */
+  effect: number;
+}
+
 /** Undefined unless a change clearly leads. It must also gain on the curve's own seeds, so that the curve bears it out. */
 export async function findBestChange(
   runner: TrialRunner,
   setup: TrialSetup,
-): Promise<SingleChange | undefined> {
+): Promise<BestChange | undefined> {
   const { present, rules, cost } = setup;
   const run = (scenarios: readonly Scenario[], seeds: number): Promise<(Trial | undefined)[]> =>
     Promise.all(scenarios.map((scenario) => setup.run(runner, scenario, { seeds })));
@@ -51,10 +56,11 @@ export async function findBestChange(
     [trial, other].every(isComplete) &&
     isBetter(resultOf(trial), resultOf(other), rules);
   for (const { change, trial } of sort(gaining, (one) => -gainOf(one.trial))) {
-    if (leads(trial, now)) return change;
+    const best = { ...change, effect: (meanOf(resultOf(trial).outcomes) - before) / Math.abs(before) };
+    if (leads(trial, now)) return best;
     // On the curve's few seeds, a large gain under a fault is often still in doubt.
     const [more, moreNow] = await run([change.scenario, present], Math.max(setup.seeds, SEEDS_IN_DOUBT));
-    if (leads(more, moreNow)) return change;
+    if (leads(more, moreNow)) return best;
   }
   return undefined;
 }

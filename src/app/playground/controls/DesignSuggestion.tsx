@@ -1,6 +1,6 @@
 /** The Try button of a design that is built from rows. */
 import { type ReactNode, useMemo } from 'react';
-import { findBestChange } from '../../../findings/why/bestChange.ts';
+import { type BestChange, findBestChange } from '../../../findings/why/bestChange.ts';
 import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController } from '../context.ts';
@@ -18,7 +18,14 @@ interface DesignSuggestionProps {
   onward?: TryProps;
 }
 
-function BestChange({ scaling, onward }: DesignSuggestionProps & { scaling: Scaling }): ReactNode {
+/** "Try Hub: +85%". */
+function wordChange({ action, label, effect }: BestChange): string {
+  const change = action === 'switch off' ? `Try without ${label}` : `Try ${label}`;
+  const percent = `${effect > 0 ? '+' : '−'}${Math.round(100 * Math.abs(effect))}%`;
+  return Number.isFinite(effect) ? `${change}: ${percent}` : change;
+}
+
+function MeasuredSuggestion({ scaling, onward }: DesignSuggestionProps & { scaling: Scaling }): ReactNode {
   const controller = useController();
   const { setup, isMeasuring } = useSmallCurveResults(scaling);
   const trials = useMemo(() => (isMeasuring ? undefined : setUpTrials(setup)), [setup, isMeasuring]);
@@ -29,7 +36,8 @@ function BestChange({ scaling, onward }: DesignSuggestionProps & { scaling: Scal
   const view = best.row && { row: best.row.id };
   return (
     <TryContent
-      text={`Try: ${best.action} ${best.label}`}
+      text={wordChange(best)}
+      row={best.row?.id}
       onClick={() => void tryRemedy(controller, trials, best, view).catch(showError)}
     />
   );
@@ -39,5 +47,5 @@ function BestChange({ scaling, onward }: DesignSuggestionProps & { scaling: Scal
 export function DesignSuggestion({ onward }: DesignSuggestionProps): ReactNode {
   const { scaling, error } = useScaling();
   if (error) return onward && <TryContent {...onward} />;
-  return scaling ? <BestChange scaling={scaling} onward={onward} /> : <TryContent {...SEARCHING} />;
+  return scaling ? <MeasuredSuggestion scaling={scaling} onward={onward} /> : <TryContent {...SEARCHING} />;
 }

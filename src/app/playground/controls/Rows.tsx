@@ -7,6 +7,7 @@ import { useController, useStateWithoutDrag } from '../context.ts';
 import { chooseOption } from '../store/rowOptions.ts';
 import { currentSettings } from '../store/state.ts';
 import { LimitSwitch } from './Switches.tsx';
+import { anchorOfRow } from './TryContent.tsx';
 
 interface ButtonRowProps<Option> {
   path: string;
@@ -29,7 +30,7 @@ export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { i
   const labelId = useId();
   return (
     <div className="button-row" data-path={path}>
-      <span id={labelId} className="button-row-label">
+      <span id={labelId} className="button-row-label" style={{ anchorName: anchorOfRow(path) }}>
         {label}
         {!chosen && <span className="muted"> · custom</span>}
       </span>
