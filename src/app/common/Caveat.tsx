@@ -26,12 +26,9 @@ export function CaveatOnce({ page, children }: { page: number; children: ReactNo
 /** One line on how far the team model can be trusted, with a link to the details. */
 export function Caveat({
   text = LATER_BENCHMARKS_MISS,
-  remark,
   anchor = 'where-it-fails',
 }: {
   text?: string;
-  /** A further sentence, which a phone shows only with More. */
-  remark?: string;
   anchor?: string;
 }): ReactNode {
   const { isVisible, markShown } = use(CaveatContext);
@@ -39,7 +36,7 @@ export function Caveat({
   if (!isVisible) return null;
   return (
     <span>
-      {text} {remark && <span className="caveat-remark">{remark} </span>}
+      {text}{' '}
       <button
         type="button"
         className="link"

@@ -106,10 +106,10 @@ const obstacles: readonly Obstacle[] = [
 export const designATeamExamples = defineExamples([
   {
     id: 'design-a-team',
-    listing: { chapter: 'architecture', more: 1, lesson: 'design-a-team' },
+    listing: { chapter: 'architecture', card: 3, lesson: 'design-a-team' },
     title: 'Design a team',
     question: 'Design a team',
-    description: 'Agents learn to solve 24 kinds of task by trial and error.',
+    description: 'Agents learn to solve 24 kinds of task.',
     summary:
       'Choose how a team is organized, talks and learns. See where its time goes, mend that, and meet the next limit.',
     answer: answerDesign,
@@ -117,7 +117,7 @@ export const designATeamExamples = defineExamples([
     action: { set: { [CRASHES]: true } },
     caveat: {
       text: 'Costs and success rates are assumed.',
-      remark: 'A bundle of reports costs one reading.',
+      link: 'Costs are assumed.',
       anchor: 'the-learning-team',
     },
     keywords:
@@ -133,9 +133,12 @@ export const designATeamExamples = defineExamples([
     },
     sliderStops: {
       agents: [1, 2, 4, 8, 16, 24, 32, 48, 64],
-      // The two assumptions that decide most comparisons, as the rows of When?.
+      // The assumptions that decide most comparisons, as the rows of When?.
       [READING]: [0, 0.01, 0.04, 0.1, 0.2, 0.5],
       'environment.overlap': [0, 0.25, 0.5, 0.75, 1],
+      'environment.openTasks': [1, 3, 10, 30],
+      'environment.fading': [0.1, 0.3, 0.5, 0.7, 0.9],
+      'environment.briefSeconds': [0, 0.025, 0.05, 0.1, 0.2],
     },
     stillAt: 20,
     slidersReplayFrom: 0,
@@ -157,9 +160,9 @@ export const designATeamExamples = defineExamples([
       row: communication.id,
       scaling: { measure: 'output', axes: 'linear' },
       mapRows: READING,
-      // The figures then cover the whole run, as the bar of time and the curve do.
+      // Live figures then cover the run so far, as a live bar of time does.
       window: 0,
-      pace: 2,
+      pace: 1,
       start: 10,
       duration: 60,
     },

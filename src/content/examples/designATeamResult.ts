@@ -1,12 +1,13 @@
 /** The headline of Design a team: what more agents do, and the largest loss. It is bookkeeping, and names no remedy. */
 import {
-  metricOf,
-  type Use,
-  USE_IDS,
-  USES,
-} from '../../engine/modules/environments/workloads/learningTeam/time.ts';
+  findLargestLoss,
+  groupUses,
+  percentOfLead,
+  type TimeGroupId,
+} from '../../engine/contract/timeUses.ts';
+import { listUses, type Use } from '../../engine/modules/environments/workloads/learningTeam/time.ts';
 import type { ExampleAnswer } from './answer.ts';
-import { type DesignPoint, type DesignResult, say, type Wording } from './finding.ts';
+import { type DesignResult, say, type Wording } from './finding.ts';
 import { doublingFactor, findEnough, lastPoint, sizeOf } from './lines.ts';
 
 /** An added agent adds less if it adds at most this share of what one did on average in a team of half the size. */
@@ -16,9 +17,24 @@ const STALLS = 1.15;
 /** A team that has stalled is large enough with this share of its final output. */
 const ENOUGH = 0.9;
 
-const LOSSES = USE_IDS.filter((use) => use !== 'solving');
+/** A lead that is busy for this percentage of the time limits a team that has stalled. */
+const SATURATED = 90;
 
-const pathOf = (use: Use): string => `environment.${metricOf(use)}`;
+/** They complete "lose 40% of their time to". */
+const LOSSES: Partial<Record<Use, string>> = {
+  slips: 'mistakes',
+  guesses: 'mistakes',
+  misled: 'mistakes',
+  context: 'loading context',
+  reading: 'reading reports',
+  protection: 'protection',
+  leading: 'waiting',
+  waiting: 'waiting',
+  down: 'crashes',
+};
+
+/** The colours of the bar of time. */
+const HUES: Partial<Record<TimeGroupId, Wording[number]['hue']>> = { mistakes: 'orange', reading: 'live' };
 
 /** Whether every step of the last doubling adds less. Specialists gain in uneven steps, so one poor step is no trend. */
 function slowsDown(team: DesignResult): boolean {
@@ -34,26 +50,34 @@ function slowsDown(team: DesignResult): boolean {
   });
 }
 
+const hasStalled = (team: DesignResult): boolean => !(doublingFactor(team) >= STALLS);
+
 function wordGrowth(team: DesignResult): Wording {
+  if (team.points.every(({ mean }) => mean === 0)) return say`The team solves nothing at any size.`;
   const { peak } = team.shape;
   if (peak !== undefined) return say`The team solves most with about ${sizeOf(peak)}.`;
-  if (doublingFactor(team) >= STALLS)
+  if (!hasStalled(team))
     return slowsDown(team) ? say`More agents add less and less.` : say`More agents keep solving more.`;
   const enough = findEnough(team, (mean) => mean >= ENOUGH * lastPoint(team).mean) ?? lastPoint(team).at;
   return say`Beyond about ${sizeOf(enough)}, more add little.`;
 }
 
-function wordLoss({ at, metric }: DesignPoint): Wording {
-  const loss = LOSSES.reduce((largest, use) =>
-    metric(pathOf(use)) > metric(pathOf(largest)) ? use : largest,
-  );
-  const share = Math.round(metric(pathOf(loss)));
-  return at === 1
-    ? say`Your one agent spends ${share}% of its time ${USES[loss].phrase.replace('their', 'its')}.`
-    : say`Your ${at} spend ${share}% of their time ${USES[loss].phrase}.`;
+function wordLoss(team: DesignResult): Wording {
+  const { at, metric } = team.now;
+  const uses = listUses((_, id) => metric(id));
+  const leading = uses.find(({ id }) => id === 'leading')?.percent ?? 0;
+  const busy = Math.round(percentOfLead(leading, at));
+  if (busy >= SATURATED && hasStalled(team) && team.now.mean > 0)
+    return say`Tasks queue for ${[{ text: `the lead, which is busy ${busy}% of the time`, hue: 'ink' }]}.`;
+
+  const { id, percent, main } = findLargestLoss(groupUses(uses));
+  const share = Math.round(percent);
+  const cause = `${Math.round(main.percent) === share ? '' : ', mostly'} to ${LOSSES[main.use.id]}`;
+  const [subject, own] = at === 1 ? ['one agent loses', 'its'] : [`${at} lose`, 'their'];
+  return say`Your ${subject} ${[{ text: `${share}% of ${own} time${cause}`, hue: HUES[id] ?? 'ink' }]}.`;
 }
 
 export const answerDesign: ExampleAnswer = {
-  word: ({ current }) => say`${wordGrowth(current)}\n${wordLoss(current.now)}`,
-  metrics: LOSSES.map(pathOf),
+  word: ({ current }) => say`${wordGrowth(current)}\n${wordLoss(current)}`,
+  metrics: ['environment.failed', ...listUses(() => 0).map(({ metric }) => metric)],
 };

@@ -96,10 +96,10 @@ export interface Example {
    */
   yardstick?: Preset;
   /**
-   * What its results assume, in place of its modules' caveats. A phone shows the `remark` only with More. `anchor` is
-   * the section of the team model's page with the details.
+   * What its results assume, in place of its modules' caveats. `anchor` is the section of the team model's page with
+   * the details. With `link`, a page that shows the description ends it with these words instead.
    */
-  caveat?: { text: string; remark?: string; anchor: string };
+  caveat?: { text: string; link?: string; anchor: string };
   /** Extra search terms, separated by commas. */
   keywords: string;
   document: PlaygroundDocument;

@@ -78,7 +78,7 @@ function noteChain({ setting, value }: LiveRun, others: readonly LiveRun[]): Cau
 export const largerTasksExamples = defineExamples([
   {
     id: 'larger-tasks',
-    listing: { chapter: 'architecture', card: 3, lesson: 'scaling' },
+    listing: { chapter: 'architecture', more: 1, lesson: 'scaling' },
     source: 'Amdahl (1967) and Gustafson (1988)',
     title: 'Larger tasks for larger teams',
     question: 'How large a task can a team finish in time?',

@@ -1,6 +1,6 @@
 /** The facts of a `flow` scene, in which still shapes show a result and a note names its cause. Times are simulated seconds. */
-import type { Hue } from './frame.ts';
 import type { FullName } from './fullName.ts';
+import type { TimeUse } from './timeUses.ts';
 
 export interface FlowNote {
   text: string;
@@ -142,35 +142,47 @@ export interface NotebooksFlow {
   notebooks: readonly (readonly number[])[];
 }
 
-/** One use of a team's time, with its share of all agents' time since the start, from 0 to 1. */
-export interface TimeUse {
-  label: string;
-  /** Completes "40% of the team's time so far was". */
-  meaning: string;
-  colour: Hue;
-  share: number;
+/** A team's picture shows a result for this many times the mean work of a task. */
+export const RESULT_TASK_TIMES = 5;
+
+/** A finished task. `next` is the kind that the task which replaced it seems to be. */
+export interface TeamResult {
+  at: number;
+  isSolved: boolean;
+  next: number;
+}
+
+export interface TeamMember {
+  /** As in `NotebooksFlow`. */
+  notebook: readonly number[];
+  /** The kinds that a specialist serves. */
+  kinds?: readonly number[];
+  isStrong: boolean;
+  activity: 'working' | 'reading' | 'leading' | 'other';
+  /** When it took its present task, and the kind that this seemed to be. */
+  task?: { at: number; label: number };
+  /** At least those that the picture still shows. */
+  results: readonly TeamResult[];
 }
 
 /** Agents with notebooks that take tasks from queues. The run's messages are their reports. */
 export interface TeamFlow {
   layout: 'team';
   note: FlowNote;
+  /** The moment that it shows. */
+  at: number;
+  /** The mean work of a task. */
+  taskSeconds: number;
+  /** The time between two rounds of reports, or 0 if each is sent at once. */
+  roundSeconds: number;
+  /** The number of tasks that wait or are under way, which is constant. */
+  openTasks: number;
   /** The number of waiting tasks: in one queue, or in a queue for each kind if the agents have `kinds`. */
   queues: readonly number[];
-  /** The agent through which every task passes, if there is one. */
-  lead?: number;
-  members: readonly {
-    /** As in `NotebooksFlow`. */
-    notebook: readonly number[];
-    /** The kinds that a specialist serves. */
-    kinds?: readonly number[];
-    isStrong: boolean;
-    /** What it does now, as an index into `uses`. */
-    use: number;
-    /** When it took its present task, and from which of the queues. */
-    task?: { at: number; queue: number };
-  }[];
-  /** The first is the useful work, and the others are losses. */
+  /** The agent through which every task passes, if there is one, and the index of its work among `uses`. */
+  lead?: { agent: number; use: number };
+  members: readonly TeamMember[];
+  /** Since the start. */
   uses: readonly TimeUse[];
 }
 

@@ -13,7 +13,7 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
   await page.setViewportSize({ width: 1280, height: 720 });
   await playground.open('');
   await page.getByRole('navigation').getByRole('link', { name: 'Build' }).click();
-  await page.getByRole('link', { name: 'Design a team that learns' }).click();
+  await page.getByRole('link', { name: 'Design a team' }).click();
   await expect(headlineOf(page)).toContainText('of their time reading reports');
   const suggestion = page.getByRole('button', { name: /^Try: choose (Hub|Gossip)$/ });
   await expect(suggestion).toBeInViewport({ ratio: 1 });

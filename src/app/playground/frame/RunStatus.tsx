@@ -81,9 +81,11 @@ export function EditReport(): ReactNode {
 function Caveats(): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
-  const { remark, anchor } = exampleOf(document)?.caveat ?? {};
+  const { link, anchor } = exampleOf(document)?.caveat ?? {};
+  const isInDescription = useShows('heading') && link !== undefined;
+  const caveats = isInDescription ? [] : listCaveats(catalog, document);
   return [
-    ...listCaveats(catalog, document).map((text) => <Caveat key={text} {...{ text, remark, anchor }} />),
+    ...caveats.map((text) => <Caveat key={text} {...{ text, anchor }} />),
     ...listAssumptions(catalog, document).map((text) => <span key={text}>{text}</span>),
   ];
 }

@@ -47,7 +47,7 @@ export function BuildPage(): ReactNode {
       <StartItems />
       <h1>What do you want to build?</h1>
       <ul className="gallery-cards">
-        <Start title="Design a team that learns" hash={DESIGN_LINK} picture="design-a-team">
+        <Start title="Design a team" hash={DESIGN_LINK} picture="design-a-team">
           Choose its architecture, how it talks and learns, and its models. Then add crashes or liars.
         </Start>
         <Start
@@ -66,7 +66,7 @@ export function BuildPage(): ReactNode {
       </ul>
       <p>
         <button type="button" className="link" onClick={() => void openBlank().catch(showError)}>
-          Start from a blank scenario
+          Start from a running gossip
         </button>
       </p>
       <Lazy load={loadLatest} props={{}} placeholder={null} />

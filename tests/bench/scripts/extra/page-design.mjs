@@ -37,7 +37,7 @@ await withBrowser(async (bench) => {
     const page = await newPage(bench);
     await page.goto(`${bench.address}#build`);
     const controls = [
-      page.getByRole('link', { name: 'Design a team that learns' }),
+      page.getByRole('link', { name: 'Design a team' }),
       ...CLICKS.map(([, option]) => page.getByRole('button', { name: option, exact: true })),
     ];
     for (const [i, control] of controls.entries()) {

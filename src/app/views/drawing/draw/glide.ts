@@ -6,6 +6,8 @@ import { circle } from './shapes.ts';
 import type { Point, Surface } from './surface.ts';
 
 export const GLIDE_MS = 280;
+/** A picture that rearranges itself takes longer, since several things move. */
+const CHANGE_MS = 600;
 /** In a larger group no eye follows an agent, and the frames would be slow. */
 export const MAX_GLIDING_AGENTS = 600;
 
@@ -19,6 +21,15 @@ export interface GlidingGroup<T extends Place> {
   /** The removed agents that are still shrinking. */
   leaving: readonly Place[];
 }
+
+/** How a picture is arranged now, and how it was, while `progress` rises from 0 to 1. At rest, both are the same. */
+export interface Change<T> {
+  before: T;
+  after: T;
+  progress: number;
+}
+
+export const atRest = <T>(value: T): Change<T> => ({ before: value, after: value, progress: 1 });
 
 interface Transition {
   /** By agent. A new one has no origin. */
@@ -91,10 +102,25 @@ export class Glide {
     string,
     { run: WeakRef<object>; shown: readonly Place[]; transition?: Transition }
   >();
+  private readonly changes = new Map<
+    string,
+    { key: string; before: unknown; after: unknown; startedAt: number }
+  >();
   private readonly requestPaint: () => void;
 
   constructor(requestPaint: () => void) {
     this.requestPaint = requestPaint;
+  }
+
+  /** Starts a change whenever `key` differs from the last one. Each `name` must keep to one type of value. */
+  change<T>(name: string, key: string, after: T, now = performance.now()): Change<T> {
+    const last = this.changes.get(name) ?? { key, before: after, after, startedAt: -Infinity };
+    const begins = last.key !== key && !prefersReducedMotion();
+    const { before, startedAt } = begins ? { before: last.after, startedAt: now } : last;
+    this.changes.set(name, { key, before, after, startedAt });
+    if (now >= startedAt + CHANGE_MS) return atRest(after);
+    this.requestPaint();
+    return { before: before as T, after, progress: easeCubicOut((now - startedAt) / CHANGE_MS) };
   }
 
   /** Where to draw a group now. It glides when its `run` or its size changes, and follows any other move at once. */

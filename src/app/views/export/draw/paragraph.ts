@@ -1,7 +1,7 @@
 /** Sets text of several styles, and marks between its words, in lines. */
 import { max, sum } from 'd3';
 import type { Wording } from '../../../../content/examples/finding.ts';
-import { type Palette, resolveColour, runColour } from '../../drawing/draw/palette.ts';
+import { ORANGE, type Palette, resolveColour, runColour } from '../../drawing/draw/palette.ts';
 import {
   FONT_SIZE,
   type Font,
@@ -48,7 +48,9 @@ export const widerSpace = (extra: number): Span[] => [
 
 /** The designs' names in their colours. */
 export function colourWording(wording: Wording, palette: Palette, font: Font): TextSpan[] {
-  return wording.map(({ text, colourIndex }) => {
+  return wording.map(({ text, colourIndex, hue }) => {
+    if (hue)
+      return { ...font, text, fill: resolveColour(palette, hue === 'orange' ? ORANGE : hue), bold: true };
     const isNamed = colourIndex !== undefined && colourIndex >= 0;
     const fill = isNamed ? resolveColour(palette, runColour(colourIndex)) : palette.ink;
     return { ...font, text, fill, bold: colourIndex !== undefined };

@@ -65,7 +65,7 @@ it.each([
     [4, true],
   ] as const;
   const held = outcomes.map(([method, isSuccess]) => {
-    learn(notes, rule, 0, { kind: 3, method, isSuccess, isWrong: false });
+    learn(notes, { rule, fading: 0.1 }, 0, { kind: 3, method, isSuccess, isWrong: false });
     return noteOn(notes, 0, 3);
   });
   expect(held).toEqual(expected);

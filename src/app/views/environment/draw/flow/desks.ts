@@ -1,4 +1,4 @@
-/** What the pictures of notebooks share: two rows of desks, and the links and messages in the lane between them. */
+/** Two rows of desks with notebooks, and the links and messages in the lane between them. */
 import { greatest, range, sort } from 'd3';
 import { MISSING_NOTE, RIGHT_NOTE, WRONG_NOTE } from '../../../../../engine/contract/flowPicture.ts';
 import { adjacent } from '../../../../../engine/contract/graph.ts';
@@ -14,9 +14,9 @@ import { agentArea, type HitArea, type PanelContext } from '../panel.ts';
 
 type Grades = readonly number[];
 
-/** An agent's disc, and the box of its notebook if it has one. */
+/** An agent's disc, and the box of its notebook. */
 export interface Desk extends Place {
-  book?: Rect;
+  book: Rect;
 }
 
 /** The size of one notebook, and how its notes are arranged. `pitch` is in pixels. */
@@ -28,8 +28,8 @@ export interface Page extends Size {
 const MAX_PITCH = 20;
 /** The margin of a notebook, and the gap between two, in notes. */
 const [MARGIN, GAP] = [0.3, 0.6];
-/** The size of a note, and of one on a kind that its specialist does not serve, in pitches. */
-const [NOTE_SIZE, MINOR_NOTE_SIZE] = [0.86, 0.42];
+/** In pitches. */
+const NOTE_SIZE = 0.86;
 /** A complete graph's links are drawn among at most this many agents, since more would fill the lane. */
 const MAX_LINKED_AGENTS = 16;
 /** In seconds of playback. */
@@ -77,9 +77,8 @@ export function placeDesk(
   return { x, y, radius, book: { x: x - width / 2, y: top, width, height } };
 }
 
-/** Between agents of one row, a link bows into the lane. That of an agent in the lane is straight. */
+/** Between agents of one row, a link bows into the lane. */
 function findCourse(from: Point, to: Point, laneY: number): Course {
-  if (from.y === laneY || to.y === laneY) return [from, to];
   const x = (from.x + to.x) / 2;
   const reach = from.y === to.y ? Math.min(1.6, Math.abs(from.x - to.x) / Math.abs(laneY - from.y) / 3) : 1;
   return bend(from, { x, y: from.y + reach * (laneY - from.y) }, to);
@@ -93,26 +92,16 @@ function drawNote(marks: Marks, at: Point, grade: number, size: number): void {
   marks.surface.path({ fill: colourOfMissing(marks) }, (path) => roundedRect(path, box, size / 4));
 }
 
-/** A specialist's notes are small, except on its own `kinds`. A strong model's notebook has a heavy cover. */
-export function drawBook(
-  marks: Marks,
-  { book }: Desk,
-  grades: Grades,
-  { columns, pitch }: Page,
-  { kinds, isStrong }: { kinds?: readonly number[]; isStrong?: boolean } = {},
-): void {
-  if (!book) return;
+export function drawBook(marks: Marks, { book }: Desk, grades: Grades, { columns, pitch }: Page): void {
   const { surface, palette } = marks;
-  const cover = isStrong
-    ? { stroke: palette.ink, width: Math.min(2.5, 0.5 + 0.25 * pitch) }
-    : { stroke: palette.muted, width: Math.min(1, 0.25 * pitch) };
+  const cover = { stroke: palette.muted, width: Math.min(1, 0.25 * pitch) };
   surface.path({ fill: palette.paper, ...cover }, (path) => roundedRect(path, book, 0.45 * pitch));
   for (const [kind, grade] of grades.entries()) {
     const at = {
       x: book.x + pitch * (MARGIN + 0.5 + (kind % columns)),
       y: book.y + pitch * (MARGIN + 0.5 + Math.floor(kind / columns)),
     };
-    drawNote(marks, at, grade, pitch * (kinds && !kinds.includes(kind) ? MINOR_NOTE_SIZE : NOTE_SIZE));
+    drawNote(marks, at, grade, pitch * NOTE_SIZE);
   }
 }
 
@@ -123,15 +112,8 @@ export const listNoteLegend = (marks: Marks): LegendItem[] => [
 ];
 
 /** Both the notebook and the disc select the agent. */
-export function deskAreas(
-  context: PanelContext,
-  agent: number,
-  desk: Desk,
-  grades: Grades,
-  ...details: string[]
-): HitArea[] {
-  if (!desk.book) return agentArea(context, agent, desk, ...details);
-  const [disc] = agentArea(context, agent, desk, ...details, `Notes: ${describeNotes(grades)}`);
+export function deskAreas(context: PanelContext, agent: number, desk: Desk, grades: Grades): HitArea[] {
+  const [disc] = agentArea(context, agent, desk, `Notes: ${describeNotes(grades)}`);
   return [{ ...disc, rect: padRect(desk.book, 1), shape: undefined }, disc];
 }
 

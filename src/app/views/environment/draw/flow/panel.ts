@@ -8,7 +8,7 @@ import { notebooksLayout } from './notebooks.ts';
 import { poolsLayout } from './pools.ts';
 import type { FlowLayout } from './shared.ts';
 import { starLayout } from './star.ts';
-import { teamLayout } from './team.ts';
+import { teamLayout } from './team/index.ts';
 
 const MAX_HEIGHT = 520;
 

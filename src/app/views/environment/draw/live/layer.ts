@@ -108,6 +108,9 @@ function withoutWrong(scene: Scene, areas: readonly HitArea[]): HitArea[] {
   return areas.filter(({ agent }) => !wrong.has(agent));
 }
 
+/** Whether its own marks show which agents are down or Byzantine. */
+const showsFaults = (scene: Scene): boolean => scene.kind === 'flow' && scene.layout === 'team';
+
 export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene): Panel => ({
   ...panel,
   draw(surface, rect) {
@@ -125,7 +128,7 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
       if (agent === undefined || !shape) return area;
       if (scene.showsMessages)
         for (const one of area.agents ?? [agent]) if (!seats.has(one)) seats.set(one, findDisc(area));
-      const isDown = alive[agent] === 0 && !crossedOut.has(agent);
+      const isDown = alive[agent] === 0 && !crossedOut.has(agent) && !showsFaults(scene);
       // A schedule's lane shows the agent's past, which a crash does not change.
       if (isDown && shape === 'box' && scene.kind !== 'schedule')
         surface.path({ fill: palette.paper, opacity: 0.55 }, (path) => roundedRect(path, area.rect, 0));
@@ -137,7 +140,7 @@ export const addLiveLayer = (context: PanelContext, panel: Panel, scene: Scene):
     });
     drawSenders(surface, context, areas);
     const legend: LegendItem[] = [...drawn.legend];
-    legend.push(...drawByzantine(surface, context, withoutWrong(scene, areas)));
+    if (!showsFaults(scene)) legend.push(...drawByzantine(surface, context, withoutWrong(scene, areas)));
     // A grid's agents move, and a flow has words of its own.
     const canName = scene.kind !== 'grid' && scene.kind !== 'flow';
     if (seats.size > 1) legend.push(...drawMessages(surface, rect, context, seats, canName, drawn.labels));

@@ -6,11 +6,11 @@ import { insideHooks, RULES, TASK } from './explanation.ts';
 import { metrics } from './metrics.ts';
 import { eraseNotes, learn, type Outcome } from './notes.ts';
 import { params } from './params.ts';
-import { FIRST_LEAD, rolesOf } from './roles.ts';
+import { FIRST_LEAD, hasLead } from './roles.ts';
 import { scaling } from './scaling.ts';
 import { teamScene } from './scenes.ts';
 import { createState, percentRight, STEP_TIMER, type TeamState, TIMERS } from './state.ts';
-import { changeMethod, OPEN_TASKS_PER_AGENT, scheduleChange } from './tasks.ts';
+import { changeMethod, scheduleChange } from './tasks.ts';
 import { turnTo, USE_IDS, USES } from './time.ts';
 import { abandonWork, addTask, assignTasks, endStep } from './work.ts';
 
@@ -49,7 +49,7 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
         'environment.models',
         'environment.readSeconds',
       ],
-      pace: 2,
+      pace: 1,
       duration: 60,
     },
   },
@@ -79,13 +79,13 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
   scaling,
   ...insideHooks,
   agentName: (_state, host, values, agent) =>
-    agent === FIRST_LEAD && rolesOf(host, values) === 'orchestrator' ? 'Lead' : undefined,
-  paceSeconds: ({ taskSeconds }) => 2 * taskSeconds,
+    agent === FIRST_LEAD && hasLead(host, values) ? 'Lead' : undefined,
+  paceSeconds: ({ taskSeconds }) => taskSeconds,
 
   init: createState,
 
   begin(state, host, values) {
-    for (let task = 0; task < OPEN_TASKS_PER_AGENT * host.n; task++) addTask(state, host, values);
+    for (let task = 0; task < values.openTasks * host.n; task++) addTask(state, host, values);
     assignTasks(state, host, values);
     scheduleChange(host, values, 0);
   },
@@ -95,9 +95,9 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
     else changeMethod(state, host, values, kind);
   },
 
-  learned({ notes }, host, { rule }, agent, slot, from) {
+  learned({ notes }, host, values, agent, slot, from) {
     const report = host.items.bodies[slot] as Outcome | null;
-    if (from === NO_AGENT || !report || !learn(notes, rule, agent, report)) return;
+    if (from === NO_AGENT || !report || !learn(notes, values, agent, report)) return;
     host.log?.followed(agent, RULES.learn);
     host.log?.kept(agent, TASK, from, report);
   },
@@ -114,9 +114,9 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
     assignTasks(state, host, values);
   },
 
-  check({ queues, jobs }, host) {
+  check({ queues, jobs }, host, { openTasks }) {
     const open = sum(queues.map(({ length }) => length)) + jobs.filter(Boolean).length;
-    const expected = OPEN_TASKS_PER_AGENT * host.n;
+    const expected = openTasks * host.n;
     if (open !== expected) host.violate('open tasks', `${open} tasks are open instead of ${expected}.`);
   },
 });

@@ -6,8 +6,6 @@ export const KINDS = 24;
 export const METHODS = 6;
 export const NO_METHOD = -1;
 
-/** For Keep score: the share of a kind's counts that survives each of its outcomes. */
-const RETENTION = 0.9;
 /** A method's score starts as if it had been tried once, with this many successes. */
 const PRIOR_SUCCESSES = 0.3;
 /** A method needs a higher score to be the note. */
@@ -52,27 +50,32 @@ export function eraseNotes({ methods, successes, tries }: Notes, agent: number):
 }
 
 /** Applies an outcome, the agent's own or a reported one. Returns whether its note has changed. */
-export function learn(notes: Notes, rule: Values['rule'], agent: number, outcome: Outcome): boolean {
+export function learn(
+  notes: Notes,
+  { rule, fading }: Pick<Values, 'rule' | 'fading'>,
+  agent: number,
+  outcome: Outcome,
+): boolean {
   const { methods } = notes;
   const { kind, method, isSuccess } = outcome;
   const page = agent * KINDS + kind;
   const before = methods[page];
-  if (rule === 'score') methods[page] = keepScore(notes, page, outcome);
+  if (rule === 'score') methods[page] = keepScore(notes, page, outcome, 1 - fading);
   else if (isSuccess && before === NO_METHOD) methods[page] = method;
   else if (rule === 'switch' && !isSuccess && before === method) methods[page] = NO_METHOD;
   return methods[page] !== before;
 }
 
-/** Counts an outcome, and returns the method with the best score if that is good enough. */
-function keepScore({ successes, tries }: Notes, page: number, outcome: Outcome): number {
+/** Counts an outcome, and returns the method with the best score if that is good enough. `retention` of the earlier counts survives. */
+function keepScore({ successes, tries }: Notes, page: number, outcome: Outcome, retention: number): number {
   let best = NO_METHOD;
   let bestScore = MIN_SCORE;
   const gain = outcome.isSuccess ? 1 : 0;
   for (let method = 0; method < METHODS; method++) {
     const cell = page * METHODS + method;
     const tried = +(method === outcome.method);
-    const won = Math.fround(RETENTION * successes[cell] + tried * gain);
-    const played = Math.fround(RETENTION * tries[cell] + tried);
+    const won = Math.fround(retention * successes[cell] + tried * gain);
+    const played = Math.fround(retention * tries[cell] + tried);
     successes[cell] = won;
     tries[cell] = played;
     const score = (won + PRIOR_SUCCESSES) / (played + 1);

@@ -1,4 +1,4 @@
-import { choice, number, percentage, toggle, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, percentage, toggle, type ValuesOf } from '../../../../contract/params.ts';
 
 const withCheap = { key: 'models', is: ['cheap', 'mixed'] };
 const withStrong = { key: 'models', is: ['mixed', 'strong'] };
@@ -46,6 +46,14 @@ export const params = {
         help: 'The note is the method with the best recent record. Every outcome is reported.',
       },
     ],
+  }),
+  fading: percentage({
+    label: 'Fading of the score',
+    knob: { values: [0.1, 0.4, 0.7], of: { key: 'rule', is: ['score'] } },
+    help: 'Assumed share of a kind’s counts that each of its outcomes erases. More drops a stale note sooner, and a right one too.',
+    words: 'forgetting, discount',
+    default: 0.1,
+    when: { key: 'rule', is: ['score'] },
   }),
   models: choice({
     label: 'Models',
@@ -102,6 +110,14 @@ export const params = {
     default: 0.3,
     when: { key: 'surges', is: [true] },
   }),
+  openTasks: integer({
+    label: 'Open tasks per agent',
+    help: 'Assumed number of tasks that wait or are under way. Only a finished one is replaced, so one long queue empties the others.',
+    words: 'backlog, work in progress',
+    default: 3,
+    min: 1,
+    max: 100,
+  }),
   readSeconds: number({
     label: 'Time to read a message',
     help: 'Assumed time that a message costs its receiver, unless that is idle. A bundle of reports is one message.',
@@ -116,7 +132,7 @@ export const params = {
   }),
   briefSeconds: number({
     label: 'Time to brief a worker',
-    help: 'Assumed time that the lead spends on each task.',
+    help: 'Assumed time that the lead spends on each task. It always knows the task’s true kind.',
     default: 0.05,
     ...shortTime,
     when: { key: 'roles', is: ['orchestrator'] },

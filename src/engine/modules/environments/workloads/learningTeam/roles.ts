@@ -10,9 +10,11 @@ export const FIRST_LEAD = 0;
 export const rolesOf = ({ n }: Host, { roles }: Values): Values['roles'] =>
   roles === 'orchestrator' && n === 1 ? 'generalists' : roles;
 
+export const hasLead = (host: Host, values: Values): boolean => rolesOf(host, values) === 'orchestrator';
+
 /** The agent that leads now, even if it is down, or `NO_AGENT` in a team without a lead. */
 export function findLead({ time }: TeamState, host: Host, values: Values): number {
-  if (rolesOf(host, values) !== 'orchestrator') return NO_AGENT;
+  if (!hasLead(host, values)) return NO_AGENT;
   const standIn = values.standby ? time.doing.findIndex((use) => use !== 'down') : FIRST_LEAD;
   return Math.max(FIRST_LEAD, standIn);
 }

@@ -1,3 +1,4 @@
+import type { TeamResult } from '../../../../contract/flowPicture.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { createNotes, gradeNote, KINDS, METHODS, noteOn, type Notes, type Outcome } from './notes.ts';
 import { createTimesheet, type Timesheet } from './time.ts';
@@ -33,6 +34,8 @@ export interface TeamState {
   finished: number;
   /** By agent. */
   solved: Uint32Array;
+  /** By agent: its latest results, which only the picture reads. */
+  results: TeamResult[][];
 }
 
 export const createState = ({ n, moduleRandom, messagesReceived }: Host): TeamState => ({
@@ -46,6 +49,7 @@ export const createState = ({ n, moduleRandom, messagesReceived }: Host): TeamSt
   time: createTimesheet(n),
   finished: 0,
   solved: new Uint32Array(n),
+  results: Array.from({ length: n }, () => []),
 });
 
 /** The grade of an agent's note on each kind. */

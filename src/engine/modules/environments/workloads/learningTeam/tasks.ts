@@ -5,7 +5,6 @@ import { KINDS, METHODS } from './notes.ts';
 import type { Values } from './params.ts';
 import { CHANGE_TIMER, type TeamState } from './state.ts';
 
-export const OPEN_TASKS_PER_AGENT = 3;
 const SURGE_SECONDS = 15;
 /** Surges and changes step through the kinds by this number. It is prime to `KINDS`, so that each has its turn. */
 const KIND_STRIDE = 7;

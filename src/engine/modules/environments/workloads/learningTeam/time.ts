@@ -1,9 +1,10 @@
 /** The team's timesheet. Every agent is always at exactly one use of time, so the uses add up to all of it. */
 import type { Hue } from '../../../../contract/frame.ts';
+import type { FullName } from '../../../../contract/fullName.ts';
 import type { Host } from '../../../../contract/host.ts';
+import type { TimeUse } from '../../../../contract/timeUses.ts';
 
-interface UseInfo {
-  label: string;
+interface UseInfo extends Pick<TimeUse, 'label' | 'group' | 'heading'> {
   colour: Hue;
   /** Completes "Percentage of the agents' time". */
   meaning: string;
@@ -15,60 +16,80 @@ interface UseInfo {
 export const USES = {
   solving: {
     label: 'Solving',
+    group: 'solving',
+    heading: 'Solving',
     colour: 'blue',
     meaning: 'spent on work that solves its task',
     phrase: 'solving tasks',
   },
   slips: {
     label: 'Slips',
+    group: 'mistakes',
+    heading: 'Mistakes',
     colour: 'paleBlue',
     meaning: 'spent on work that fails despite the right method',
     phrase: 'on slips with the right method',
   },
   guesses: {
     label: 'Wrong guesses',
+    group: 'mistakes',
+    heading: 'Mistakes',
     colour: 'paleWrong',
     meaning: 'spent on work that fails with a wrongly guessed method',
     phrase: 'on wrong guesses',
   },
   misled: {
     label: 'Wrong notes',
+    group: 'mistakes',
+    heading: 'Mistakes',
     colour: 'wrong',
     meaning: 'spent on work that fails by following a wrong note',
     phrase: 'following wrong notes',
   },
   context: {
     label: 'Context',
+    group: 'overhead',
+    heading: 'Context',
     colour: 'ochre',
     meaning: 'spent before each task on going through all the kinds of task that an agent keeps in mind',
     phrase: 'going through their context',
   },
   reading: {
     label: 'Reading',
+    group: 'reading',
+    heading: 'Reading',
     colour: 'pink',
     meaning: 'spent reading messages while a task waits',
     phrase: 'reading reports',
   },
   protection: {
     label: 'Protection',
+    group: 'faults',
+    heading: 'Protection',
     colour: 'green',
     meaning: 'spent checking reports and keeping a standby up to date',
     phrase: 'on checks and standby',
   },
   leading: {
     label: 'Leading',
+    group: 'overhead',
+    heading: 'Waiting',
     colour: 'purple',
     meaning: 'spent briefing workers',
     phrase: 'briefing workers',
   },
   waiting: {
     label: 'Waiting',
+    group: 'overhead',
+    heading: 'Waiting',
     colour: 'paleGrey',
     meaning: 'spent without a task',
     phrase: 'waiting for a task',
   },
   down: {
     label: 'Down',
+    group: 'faults',
+    heading: 'Down',
     colour: 'ink',
     meaning: 'lost to crashes, with the work that they cut short',
     phrase: 'down',
@@ -80,6 +101,14 @@ export const USE_IDS = Object.keys(USES) as Use[];
 
 /** The id of the metric of a use: "timeReading". */
 export const metricOf = (use: Use): string => `time${use[0].toUpperCase()}${use.slice(1)}`;
+
+/** Every use, with the percentage that `read` gives it. */
+export const listUses = (read: (use: Use, metric: FullName) => number): (TimeUse & { id: Use })[] =>
+  USE_IDS.map((id) => {
+    const { label, group, heading } = USES[id];
+    const metric: FullName = `environment.${metricOf(id)}`;
+    return { id, label, group, heading, metric, percent: read(id, metric) };
+  });
 
 /** Whether it is the work on a task itself, whatever its outcome. */
 export const isWork = (use: Use): boolean =>

@@ -5,7 +5,8 @@ import { isLiar } from '../../../../contract/liars.ts';
 import { type FinishedTask, RULES, TASK } from './explanation.ts';
 import { KINDS, learn, METHODS, NO_METHOD, noteOn, type Outcome } from './notes.ts';
 import { modelOf, type Values } from './params.ts';
-import { chooseQueue, countContext, findIdleWorker, findLead, queueOf } from './roles.ts';
+import { chooseQueue, countContext, findIdleWorker, findLead, hasLead, queueOf } from './roles.ts';
+import { recordResult } from './scenes.ts';
 import { type Job, STEP_TIMER, type TeamState } from './state.ts';
 import { drawLabel, drawOther } from './tasks.ts';
 import { isWork, turnTo, type Use } from './time.ts';
@@ -24,7 +25,8 @@ export function endStep(state: TeamState, host: Host, values: Values, agent: num
     turnTo(state.time, host, agent, 'waiting');
     if (use === 'leading') endBriefing(state, host, values);
     else sendReport(state, host, values, agent);
-    assignTasks(state, host, values);
+    if (hasLead(host, values)) assignTasks(state, host, values);
+    else takeTask(state, host, values, agent);
   } else if (use === 'reading') {
     const kinds = countContext(state, host, values, agent, job.kind);
     beginStep(state, host, agent, 'context', kinds * values.contextSeconds);
@@ -32,12 +34,17 @@ export function endStep(state: TeamState, host: Host, values: Values, agent: num
   else attemptTask(state, host, values, agent, job);
 }
 
-export function addTask(state: TeamState, host: Host, values: Values): void {
+/** Returns the new task's label. */
+export function addTask(state: TeamState, host: Host, values: Values): number {
   const label = drawLabel(state, host, values);
   queueOf(state, values, label).push(label);
+  return label;
 }
 
-/** Lets the idle agents take tasks, or the lead begin its next briefing. */
+/**
+ * Lets the idle agents take tasks, or the lead begin its next briefing. Without a lead, no agent is then idle while a
+ * queue that it serves has a task. Most events can rely on that, and need not visit the whole team.
+ */
 export function assignTasks(state: TeamState, host: Host, values: Values): void {
   const { doing } = state.time;
   const lead = findLead(state, host, values);
@@ -104,7 +111,7 @@ function finishTask(
   state.jobs[agent] = null;
   state.finished += 1;
   if (outcome.isSuccess) state.solved[agent] += 1;
-  const isNews = learn(state.notes, values.rule, agent, outcome) || values.rule === 'score';
+  const isNews = learn(state.notes, values, agent, outcome) || values.rule === 'score';
   host.log?.decided(agent, TASK, { note, outcome, use: state.time.doing[agent] } satisfies FinishedTask);
 
   const honestReport = isNews ? outcome : null;
@@ -113,8 +120,10 @@ function finishTask(
   const checking = values.checks && state.drafts[agent] ? values.checkSeconds : 0;
   const copying = values.standby ? values.standbyShare * workSeconds : 0;
   beginStep(state, host, agent, 'protection', checking + copying);
-  addTask(state, host, values);
-  assignTasks(state, host, values);
+  const next = addTask(state, host, values);
+  recordResult(state, values, agent, { at: host.now, isSolved: outcome.isSuccess, next });
+  const wasQueueEmpty = queueOf(state, values, next).length === 1;
+  if (wasQueueEmpty || hasLead(host, values)) assignTasks(state, host, values);
 }
 
 /** All liars praise the same wrong method. */

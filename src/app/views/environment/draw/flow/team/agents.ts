@@ -1,0 +1,168 @@
+/** The agents. A disc shows what one does now, and the arc around it what it has learnt. */
+import { least, mean, range, sum } from 'd3';
+import { RIGHT_NOTE, type TeamMember, WRONG_NOTE } from '../../../../../../engine/contract/flowPicture.ts';
+import { formatShare } from '../../../../../../engine/contract/format.ts';
+import type { Place } from '../../../../drawing/draw/glide.ts';
+import { circle, cross, symbol } from '../../../../drawing/draw/shapes.ts';
+import { agentArea, boxAround, type HitArea } from '../../panel.ts';
+import { describeNotes } from '../desks.ts';
+import { drawSquares, drawTag, type Stage } from './stage.ts';
+import { pointOnRing, type Team } from './table.ts';
+
+/** The shares of all kinds of task on which notes are right and wrong. */
+interface Learnt {
+  right: number;
+  wrong: number;
+}
+
+const ACTIVITIES: Record<TeamMember['activity'], string> = {
+  working: 'Working on a task',
+  reading: 'Reading reports',
+  leading: 'Briefing a worker',
+  other: 'Waiting or preparing',
+};
+/** In radii of the whole agent. */
+const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.7, 0.92, 0.16];
+/** A smaller agent has no room for the task or report that it holds. */
+const MIN_HOLDING_RADIUS = 7;
+/** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
+const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
+
+function readLearnt({ notebook }: TeamMember): Learnt {
+  const shareOf = (wanted: number): number => sum(notebook, (grade) => +(grade === wanted)) / notebook.length;
+  return { right: shareOf(RIGHT_NOTE), wrong: shareOf(WRONG_NOTE) };
+}
+
+export function averageLearnt({ members }: Team): Learnt {
+  const all = members.map(readLearnt);
+  return { right: mean(all, ({ right }) => right) ?? 0, wrong: mean(all, ({ wrong }) => wrong) ?? 0 };
+}
+
+function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, wrong }: Learnt): void {
+  const [orbit, width] = [ARC_RADIUS * radius, Math.max(1, ARC_WIDTH * radius)];
+  const parts = [
+    { stroke: colours.ink, from: 0, to: right },
+    { stroke: colours.orange, from: right, to: right + wrong },
+    { stroke: colours.belt, from: right + wrong, to: 1 },
+  ];
+  const angleOf = (share: number): number => 2 * Math.PI * (share - 0.25);
+  for (const { stroke, from, to } of parts)
+    if (to > from)
+      surface.path({ stroke, width }, (path) => path.arc(x, y, orbit, angleOf(from), angleOf(to)));
+}
+
+/** A working agent holds a square, as a task is one, and a reading agent holds a message's dot. */
+function drawDisc({ surface, colours }: Stage, place: Place, activity: TeamMember['activity']): void {
+  const { x, y, radius } = place;
+  const fills = { working: colours.blue, reading: colours.pink, leading: colours.soft, other: colours.grey };
+  surface.path({ fill: fills[activity] }, (path) => circle(path, x, y, DISC_RADIUS * radius));
+  if (radius < MIN_HOLDING_RADIUS || activity === 'other') return;
+  if (activity === 'reading')
+    surface.path({ fill: colours.paper }, (path) => circle(path, x, y, 0.19 * radius));
+  else drawSquares(surface, colours.paper, [place], 0.42 * radius);
+}
+
+export function drawAgents(stage: Stage): HitArea[] {
+  const { surface, colours, context, team, seats, seating } = stage;
+  const { data, time } = context;
+  const [alive, byzantine] = [data.aliveAt(time), data.byzantineAt(time)];
+  return team.members.flatMap((member, agent) => {
+    const seat = seats[agent];
+    const { x, y, radius } = seat;
+    const { notebook, kinds, isStrong, activity } = member;
+    const isLead = agent === seating.after.lead;
+    surface.path({ fill: colours.paper }, (path) => circle(path, x, y, radius));
+    if (!alive[agent])
+      surface.path({ stroke: colours.soft, width: Math.max(1, 0.11 * radius) }, (path) => {
+        circle(path, x, y, 0.85 * radius);
+        cross(path, x, y, 0.36 * radius);
+      });
+    else if (byzantine[agent])
+      surface.path({ fill: colours.orange }, (path) =>
+        symbol(path, 'triangle', x, y + 0.15 * radius, 0.85 * radius),
+      );
+    // A lead needs no notes, so its disc takes the room of the arc.
+    else if (isLead) drawDisc(stage, { x, y, radius: (0.94 * radius) / DISC_RADIUS }, activity);
+    else {
+      drawArc(stage, seat, readLearnt(member));
+      drawDisc(stage, seat, activity);
+    }
+    const [area] = agentArea(context, agent, seat);
+    const describe = (): string[] =>
+      [
+        ...area.describe(),
+        alive[agent] ? ACTIVITIES[activity] : 'Crashed',
+        byzantine[agent] ? 'Liar' : '',
+        isStrong ? 'Strong model' : 'Cheap model',
+        kinds ? `Serves kinds: ${kinds.map((kind) => kind + 1).join(', ')}` : '',
+        isLead ? '' : `Notes: ${describeNotes(notebook)}`,
+      ].filter(Boolean);
+    return { ...area, describe };
+  });
+}
+
+/** Labels the lead, the hub, one liar and one strong agent. `leadBusy` is a share of the lead's time. */
+export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
+  const { colours, context, team, table, seats, seating } = stage;
+  const { lead, hub } = seating.after;
+  const beside = (agent: number, x: number, y: number) => ({
+    at: seats[agent],
+    direction: { x, y },
+    gap: seats[agent].radius + 3,
+  });
+  if (lead >= 0) {
+    const busy = leadBusy === undefined ? [] : [`${formatShare(leadBusy)} busy`];
+    drawTag(stage, [lead === hub ? 'Lead and hub' : 'Lead', ...busy], beside(lead, 1, 0));
+  }
+  if (hub >= 0 && hub !== lead) {
+    // A specialist that reads all reports leaves its own queue waiting.
+    const { kinds } = team.members[hub];
+    const backlog = kinds ? [`its queue: ${sum(kinds, (kind) => team.queues[kind])}`] : [];
+    drawTag(stage, ['Hub', ...backlog], beside(hub, 0, 1), colours.pink);
+  }
+  const byzantine = context.data.byzantineAt(context.time);
+  const others = range(seats.length).filter((agent) => agent !== lead && agent !== hub);
+  const samples = [
+    {
+      name: 'Liar',
+      turn: LIAR_TURN,
+      fill: colours.orange,
+      agents: others.filter((agent) => byzantine[agent]),
+    },
+    {
+      name: 'Strong',
+      turn: STRONG_TURN,
+      fill: colours.ink,
+      agents: others.filter((agent) => team.members[agent].isStrong && !byzantine[agent]),
+    },
+  ];
+  for (const { name, turn, fill, agents } of samples) {
+    const agent = least(agents, (one) => Math.abs(seats[one].turn - turn));
+    if (agent === undefined) continue;
+    const { outward } = pointOnRing(table, seats[agent].turn);
+    drawTag(stage, [name], beside(agent, -outward.x, -outward.y), fill);
+  }
+}
+
+/** One enlarged agent in the corner, with the team's mean notebook. */
+export function drawKey(stage: Stage): HitArea {
+  const { surface, colours, team, table, wordSize } = stage;
+  const { room, unit } = table;
+  const learnt = averageLearnt(team);
+  const radius = Math.max(9, 18 * unit);
+  const place = { x: room.x + radius + 1, y: room.y + radius + 2, radius };
+  drawArc(stage, place, learnt);
+  drawDisc(stage, place, 'other');
+  const left = place.x + radius + 7 * unit + 2;
+  const hasDetail = unit > 0.8 && team.members.length > 1;
+  const style = { fill: colours.ink, size: wordSize - 2, bold: true };
+  surface.text(`${formatShare(learnt.right)} learnt`, left, place.y - (hasDetail ? 8 : 0), style);
+  if (hasDetail) surface.text('on average', left, place.y + 9, { fill: colours.soft });
+  return {
+    rect: { ...boxAround(place), width: 2 * radius + 6 * wordSize },
+    describe: () => [
+      'What an agent has learnt',
+      `Right notes on ${formatShare(learnt.right)} of the kinds of task, and wrong ones on ${formatShare(learnt.wrong)}`,
+    ],
+  };
+}

@@ -1,0 +1,173 @@
+/** Who talks to whom: the network's links and its recorded messages, inside the ring. */
+import { range } from 'd3';
+import { degree, edgeCount, type Graph, listNeighbours } from '../../../../../../engine/contract/graph.ts';
+import { capitalize } from '../../../../../common/format.ts';
+import { atRest } from '../../../../drawing/draw/glide.ts';
+import { traceCourse } from '../../../../drawing/draw/marks.ts';
+import { drawComet } from '../../../../drawing/draw/shapes.ts';
+import { clamp, type Point } from '../../../../drawing/draw/surface.ts';
+import { DROP_PROGRESS } from '../../../../network/draw/messageMarks.ts';
+import type { PanelContext } from '../../panel.ts';
+import type { Stage } from './stage.ts';
+import { between, moveBy } from './table.ts';
+
+type Link = readonly [from: number, to: number];
+
+/** A web has every link. Pairs are those that a complete network used in its latest round. */
+type Pattern = 'silence' | 'web' | 'pairs' | 'star' | 'links';
+
+interface Talk {
+  pattern: Pattern;
+  links: readonly Link[];
+}
+
+/** How far the middle of a link is drawn towards the centre, which keeps those of neighbours in sight. */
+const BOWS: Record<Pattern, number> = { silence: 0, web: 0, pairs: 0.6, star: 0.4, links: 0.35 };
+/** A web of more links looks no different, and would slow every frame. */
+const MAX_WEB_LINKS = 500;
+/** In seconds of playback. A faster message would fall between two frames. */
+const MIN_FLIGHT = 0.2;
+const DIMMED = 0.2;
+
+/** The centre of a star, or -1 in any other graph. */
+export function findHub(graph: Graph): number {
+  if (graph.complete || graph.n < 2 || edgeCount(graph) !== graph.n - 1) return -1;
+  return range(graph.n).findIndex((agent) => degree(graph, agent) === graph.n - 1);
+}
+
+function findPattern({ context: { data }, team, seating }: Stage): Pattern {
+  if (edgeCount(data.graph) === 0) return 'silence';
+  if (data.graph.complete) return team.roundSeconds > 0 ? 'pairs' : 'web';
+  return seating.after.hub < 0 ? 'links' : 'star';
+}
+
+/** How the team talks, in a few words and in fewer. */
+export function wordTalk(stage: Stage): [long: string, short: string] {
+  const pattern = findPattern(stage);
+  if (pattern === 'silence') return ['Nobody talks', 'Nobody talks'];
+  if (pattern === 'star') return ['Reports via the hub', 'Via hub'];
+  const protocol = stage.context.data.recording.scenario?.protocol.id ?? 'message';
+  return pattern === 'web'
+    ? ['Reports to everyone', 'To everyone']
+    : [`Reports by ${protocol}`, capitalize(protocol)];
+}
+
+/** Visits the messages between two agents that were under way at some time since `since`. */
+function forEachReport({ data, time }: PanelContext, since: number, visit: (row: number) => void): void {
+  const { from, to, sentAt } = data.recording.messages;
+  data.forEachMessage(since, time, (row) => {
+    if (from[row] >= 0 && to[row] >= 0 && from[row] !== to[row] && sentAt[row] <= time) visit(row);
+  });
+}
+
+function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
+  const { graph, recording } = context.data;
+  if (pattern === 'pairs') {
+    const { from, to, sentAt } = recording.messages;
+    const since = context.time - team.roundSeconds;
+    const pairs = new Map<number, Link>();
+    forEachReport(context, since, (row) => {
+      const [a, b] = [Math.min(from[row], to[row]), Math.max(from[row], to[row])];
+      if (sentAt[row] > since) pairs.set(a * graph.n + b, [a, b]);
+    });
+    return [...pairs.values()];
+  }
+  // Every agent keeps the same distances round the ring, so a thinned web is still even.
+  const stride = pattern === 'web' ? Math.ceil(edgeCount(graph) / MAX_WEB_LINKS) : 1;
+  const isKept = (a: number, b: number): boolean =>
+    a === context.agent || b === context.agent || Math.min(b - a, graph.n - b + a) % stride === 0;
+  return range(graph.n).flatMap((a) =>
+    listNeighbours(graph, a)
+      .filter((b) => a < b && isKept(a, b))
+      .map((b): Link => [a, b]),
+  );
+}
+
+/** The quadratic curve of a link, up to a share of its length. */
+function curveOf({ seats, table }: Stage, pattern: Pattern, [a, b]: Link, share: number): Point[] {
+  const span = Math.hypot(seats[a].x - seats[b].x, seats[a].y - seats[b].y) / table.radius;
+  const corner = between(between(seats[a], seats[b], 0.5), table.centre, Math.min(BOWS[pattern], span));
+  const near = between(seats[a], corner, share);
+  return [seats[a], near, between(near, between(corner, seats[b], share), share)];
+}
+
+function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grown: number): void {
+  const { surface, colours, context, seats, table } = stage;
+  const alive = context.data.aliveAt(context.time);
+  const usable = links.filter((link) => link.every((agent) => agent < seats.length && alive[agent]));
+  const own = usable.filter((link) => link.includes(context.agent));
+  const strength = pattern === 'web' ? clamp((2.3 * table.unit) / Math.sqrt(links.length), 0.05, 0.5) : 0.5;
+  // A browser draws lines of one device pixel many times faster than wider ones.
+  const hair = 1 / (surface.ratio ?? 1);
+  const isDense = links.length > 70;
+  const layers = [
+    {
+      some: usable,
+      width: isDense ? hair : 1.2,
+      alpha: (strength / (isDense ? hair : 1)) * (context.agent < 0 ? 1 : DIMMED),
+    },
+    { some: own, width: 1.5, alpha: 0.85 },
+  ];
+  for (const { some, width, alpha } of layers)
+    for (const link of some) {
+      const [from, corner, to] = curveOf(stage, pattern, link, grown);
+      surface.path({ stroke: colours.pink, width, opacity: Math.min(1, alpha * opacity) }, (path) => {
+        path.moveTo(from.x, from.y);
+        if (BOWS[pattern] === 0) path.lineTo(to.x, to.y);
+        else path.quadraticCurveTo(corner.x, corner.y, to.x, to.y);
+      });
+    }
+}
+
+function drawMessages(stage: Stage, pattern: Pattern): void {
+  const { surface, colours, context, table } = stage;
+  const { time, playback, agent } = context;
+  const { from, to, sentAt, endedAt, lost, wrong } = context.data.recording.messages;
+  const minFlight = MIN_FLIGHT * (playback?.rate ?? 0);
+  const flights: { source: Point; tip: Point; heading: Point; isWrong: boolean }[] = [];
+  forEachReport(context, time - minFlight, (row) => {
+    const progress = (time - sentAt[row]) / Math.max(minFlight, endedAt[row] - sentAt[row]);
+    const isHidden = agent >= 0 && from[row] !== agent && to[row] !== agent;
+    if (isHidden || !(progress < (lost[row] ? DROP_PROGRESS : 1))) return;
+    // A message begins and ends just clear of its agents' centres, where it would be hidden.
+    const [source, behind, tip] = curveOf(stage, pattern, [from[row], to[row]], 0.1 + 0.85 * progress);
+    const length = Math.hypot(tip.x - behind.x, tip.y - behind.y) || 1;
+    const heading = { x: (tip.x - behind.x) / length, y: (tip.y - behind.y) / length };
+    flights.push({ source, tip, heading, isWrong: Boolean(wrong[row]) });
+  });
+  // In a web every link looks alike, so those in use stand out.
+  if (pattern === 'web')
+    for (const { source, tip } of flights)
+      surface.path({ stroke: colours.pink, width: 1 / (surface.ratio ?? 1), opacity: 0.4 }, (path) =>
+        traceCourse(path, [source, tip]),
+      );
+  const size = Math.max(1.5, table.unit * (flights.length > 70 ? 2.5 : 3.5));
+  for (const { tip, heading, isWrong } of flights)
+    drawComet(
+      surface,
+      isWrong ? colours.orange : colours.pink,
+      moveBy(tip, heading, -5.5 * size),
+      tip,
+      size,
+      { isWrong },
+    );
+}
+
+export function drawTalk(stage: Stage): void {
+  const { surface, colours, context, table, seats, wordSize } = stage;
+  if (seats.length === 1) return;
+  const pattern = findPattern(stage);
+  const talk = { pattern, links: listLinks(stage, pattern) };
+  const { before, progress } = context.glide?.change('Team talk', pattern, talk) ?? atRest(talk);
+  if (progress < 1) drawLinks(stage, before, 1 - progress, 1);
+  drawLinks(stage, talk, 1, progress);
+  drawMessages(stage, pattern);
+
+  const { centre, room, unit } = table;
+  const [long, short] = wordTalk(stage);
+  if (pattern === 'silence')
+    return surface.text(long, centre.x, centre.y, { fill: colours.soft, size: wordSize, anchor: 'middle' });
+  const y = room.y + room.height - 9;
+  drawComet(surface, colours.pink, { x: room.x, y }, { x: room.x + 18, y }, 3.5);
+  surface.text(unit > 0.7 ? long : short, room.x + 23, y, { fill: colours.pink, bold: true });
+}
