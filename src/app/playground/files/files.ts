@@ -16,4 +16,3 @@ export async function importFile(controller: PlaygroundController, file: File, p
 export function pickFile(controller: PlaygroundController, path?: string): void {
   chooseFile((file) => void importFile(controller, file, path).catch(showError));
 }
-export { saveDocument } from '../store/saveDocument.ts';
