@@ -4,6 +4,7 @@ import { type ExampleVersion, exampleVersions } from '../../document/links/examp
 import { invalidField } from '../../document/links/fields.ts';
 import { fragmentOf, splitFragment } from '../../document/links/fragment.ts';
 import { findNamedExample, loadJson, loadLink, type LoadOptions } from '../../document/links/load.ts';
+import { omitsRetryRule, predatesRetryRule } from '../../document/links/migrations/retries.ts';
 import { MAX_UNPACKED_BYTES, unpackJson } from '../../document/links/packedJson.ts';
 import type { Command } from '../../engine/contract/command.ts';
 import { programsOf } from '../../engine/contract/program.ts';
@@ -171,6 +172,14 @@ function listExampleVersions({ playground }: WrittenStep): readonly ExampleVersi
   return exampleVersions[example?.id ?? ''] ?? [];
 }
 
+/** An older step that names a workflow's example gets the version of its day as its own, and so keeps fresh retries. */
+function withStoredWorkflow(step: WrittenStep, revision?: number): WrittenStep {
+  const first = listExampleVersions(step).at(0)?.document;
+  return first && predatesRetryRule(revision) && omitsRetryRule(first)
+    ? { ...step, playground: first }
+    : step;
+}
+
 /** If a step no longer fits the example that it names, it runs the latest version that it does fit. */
 function loadFittingPlayground(step: WrittenStep, context: Context): PlaygroundDocument {
   try {
@@ -243,10 +252,11 @@ export function loadLesson(json: unknown, { keepsView }: Pick<LoadOptions, 'keep
   const { models: revision, ...fields } = readLessonFields(json);
   const notices: string[] = [];
   const stepIds = new Set<string>();
+  const readStep = (written: unknown): WrittenStep => withStoredWorkflow(readStepFields(written), revision);
   const steps = fields.steps.map((written, index) => {
     const name = `Step ${index + 1}`;
     return withContext(name, () => {
-      const step = readStepFields(written);
+      const step = readStep(written);
       const id = stepIdOf(step, index);
       if (stepIds.has(id)) throw invalidField('id', step.id, 'an id that no other step has');
       stepIds.add(id);
@@ -257,7 +267,7 @@ export function loadLesson(json: unknown, { keepsView }: Pick<LoadOptions, 'keep
     });
   });
   const lesson = { ...fields, steps };
-  const named = describeNamed(lesson, fields.steps.map(readStepFields));
+  const named = describeNamed(lesson, fields.steps.map(readStep));
   return { lesson, notices, ...(named && { named }) };
 }
 

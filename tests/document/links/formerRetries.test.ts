@@ -61,6 +61,15 @@ describe.each([
   });
 });
 
+it('keeps fresh retries in an older lesson that only names the example', () => {
+  const rulesOf = (models: number) => {
+    const { lesson, named } = loadLesson(lessonOf('strong-model', models));
+    return [lesson.steps[0].playground?.scenario.environment.retry, named?.written.steps[0].playground];
+  };
+  expect(rulesOf(8)).toEqual(['fresh', undefined]);
+  expect(rulesOf(9)).toEqual([undefined, 'strong-model']);
+});
+
 it('leaves a plain chain, and a lesson of today, as they are', () => {
   expect(loadJson({ ...documentOf(chain), models: 8 }).notices).toEqual([]);
   for (const [scenario, models] of [
