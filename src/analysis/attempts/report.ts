@@ -2,7 +2,7 @@
  * What recorded attempts say about voting and about taking the best of several, for each model. The recorded attempts
  * are the pilot, and a task's key is the answer that counts as correct.
  */
-import { extent, groups, mean, sum } from 'd3';
+import { extent, group, groups, mean, sum } from 'd3';
 import type { Doubt } from '../../input/attempts/finder.ts';
 import type { AttemptColumns } from '../../input/attempts/names.ts';
 import type { Attempt, AttemptSet } from '../../input/attempts/read.ts';
@@ -10,6 +10,7 @@ import { countOf, describeOption, listSome, quote } from '../../input/report.ts'
 import type { Checker } from './checker.ts';
 import { type CurvePoint, recordedCurve } from './curve.ts';
 import { type ForecastPoint, forecastAttempts, listSizes } from './forecast.ts';
+import { type MeasuredRates, measureRates } from './rates.ts';
 import {
   type AttemptParameters,
   countDisputed,
@@ -50,7 +51,9 @@ export interface ModelReport {
   model: string;
   tasks: number;
   attempts: number;
-  parameters: AttemptParameters;
+  parameters: AttemptParameters & Record<'retrySuccess' | 'catches' | 'falseRejections', number | null>;
+  /** A workflow's rates, with their counts and intervals. Null if tasks were repeated whatever their result. */
+  rates: MeasuredRates | null;
   /** Means per attempt, the cost in dollars. */
   tokens: number | null;
   cost: number | null;
@@ -130,13 +133,22 @@ function findSuspectKeys(tasks: readonly TaskTally[]): ModelReport['suspectKeys'
   );
 }
 
-function reportModel(model: string, all: readonly Attempt[], options: AnalysisOptions): ModelReport {
+function reportModel(
+  model: string,
+  all: readonly Attempt[],
+  retries: readonly Attempt[],
+  options: AnalysisOptions,
+): ModelReport {
   const byTask = groups(all, ({ task }) => task).map(([, own]) => own.slice(0, options.first));
   const used = byTask.flat();
   const tasks = byTask.map(tallyTask);
   const missingVote = explainMissingVote(tasks);
   const canVote = missingVote === null;
   const isRepeated = used.length > tasks.length;
+  const later = group(retries, ({ task }) => task);
+  const rates = isRepeated
+    ? null
+    : measureRates(used.map((first) => [first, ...(later.get(first.task) ?? [])].slice(0, options.first)));
   const { at, catches, alarms } = options;
   const sizes = listSizes(options.forecast ?? DEFAULT_FORECAST, at === undefined ? [] : [at]);
   const hasChecker = catches !== undefined || alarms !== undefined;
@@ -145,7 +157,13 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
     model,
     tasks: tasks.length,
     attempts: used.length,
-    parameters: estimateParameters(tasks, canVote),
+    parameters: {
+      ...estimateParameters(tasks, canVote),
+      retrySuccess: rates?.retrySuccess?.value ?? null,
+      catches: rates?.catches?.value ?? null,
+      falseRejections: rates?.falseRejections?.value ?? null,
+    },
+    rates,
     tokens: mean(used, ({ tokens }) => tokens) ?? null,
     cost: mean(used, ({ cost }) => cost) ?? null,
     curve: recordedCurve(tasks, canVote),
@@ -153,7 +171,10 @@ function reportModel(model: string, all: readonly Attempt[], options: AnalysisOp
     ...(at !== undefined && { at }),
     ...(checker && { checker }),
     suspectKeys: canVote ? findSuspectKeys(tasks) : [],
-    notes: [...describePilot(tasks), ...(canVote ? describeSplitAnswers(tasks) : [missingVote])],
+    notes:
+      retries.length > 0
+        ? []
+        : [...describePilot(tasks), ...(canVote ? describeSplitAnswers(tasks) : [missingVote])],
   };
 }
 
@@ -185,7 +206,7 @@ function selectModels(attempts: readonly Attempt[], wanted: string | undefined):
 
 /** Throws a RangeError if there are no attempts or an option is invalid. */
 export function analyzeAttempts(
-  { attempts, columns, doubts = [], warnings: gaps }: AttemptSet,
+  { attempts, retries = [], columns, doubts = [], warnings: gaps }: AttemptSet,
   options: AnalysisOptions = {},
 ): AttemptsReport {
   checkCount('first', options.first);
@@ -201,7 +222,8 @@ export function analyzeAttempts(
   const chosen = selectModels(attempts, options.model);
   if (chosen.length > MAX_MODELS)
     throw new RangeError(`${countOf(chosen.length, 'models')}; expected at most ${MAX_MODELS}`);
-  const models = chosen.map(([model, own]) => reportModel(model, own, options));
+  const retried = group(retries, ({ model }) => model ?? UNNAMED_MODEL);
+  const models = chosen.map(([model, own]) => reportModel(model, own, retried.get(model) ?? [], options));
   const failed = chosen.flatMap(([model, own]) => (own.some(({ correct }) => correct) ? [] : quote(model)));
   if (failed.length > 0)
     warnings.push(

@@ -26,6 +26,7 @@ import {
 import { askForSystems, doubtPooling, numberTasks } from './pooled.ts';
 import { dropLaterRounds, withFirstMarks } from './repeats.ts';
 import { expandAttempts } from './reshape.ts';
+import { chooseVerdict, holdsOnlyVerdicts } from './verdicts.ts';
 
 /** A table under unknown names is taken for an evaluation only within these limits. */
 const UNNAMED = { minTasks: 8, minAttempts: 3, maxColumns: 15 };
@@ -36,7 +37,7 @@ const COST_WORD = /^(?:costs?|usd|dollars|spend)$/;
 export interface AttemptLayout {
   table: CellTable;
   /** The positions of the columns by role. `ABSENT` or an empty list means that the table has none. */
-  at: Marking & Design & { tokens: number; cost: number };
+  at: Marking & Design & { tokens: number; cost: number; verdict: number };
   /** The same columns by name. */
   columns: AttemptColumns;
   doubts: Doubt[];
@@ -76,7 +77,9 @@ export function findLayout(written: CellTable, given: AttemptColumns = {}): Atte
   const isRetried = mark !== undefined && chosen.correct === undefined && chosen.key === undefined;
   const marking = chooseMarking(isRetried ? new ColumnFinder(table, { correct: mark }) : finder);
   if (isRetried && doubt) finder.doubts.push(doubt);
-  const marked = [marking.correct, marking.answer, marking.key];
+  if (chosen.correct === undefined && holdsOnlyVerdicts(table, marking.correct)) marking.correct = ABSENT;
+  const verdict = chooseVerdict(finder, marking.correct);
+  const marked = [marking.correct, marking.answer, marking.key, verdict];
   // The columns of the task, of the system (`group`) and of the attempt's number (`repeat`).
   const design = findDesign(finder, marked);
   const numbered = chosen.task === undefined ? numberTasks(finder, design, marked) : undefined;
@@ -92,22 +95,26 @@ export function findLayout(written: CellTable, given: AttemptColumns = {}): Atte
   );
   if (cost === ABSENT && chosen.cost === undefined) offerCosts(finder);
   const identity = [...design.task, ...design.group];
-  const taken = [...identity, marking.correct, tokens, cost];
+  const taken = [...identity, marking.correct, tokens, cost, verdict];
   const isGradedByKey = marking.key !== ABSENT;
   const answer = isGradedByKey
     ? marking.answer
     : chooseAnswer(finder, marking.correct, finder.levels(...identity), taken);
-  doubtPooling(finder, design, [marking.correct, marking.key, answer, tokens, cost]);
-  const at = { ...marking, ...design, answer, tokens, cost };
+  doubtPooling(finder, design, [marking.correct, marking.key, answer, tokens, cost, verdict]);
+  const at = { ...marking, ...design, answer, tokens, cost, verdict };
   return {
     table,
     at,
     columns: nameColumns(finder, at),
-    doubts: finder.doubts,
+    doubts: finder.doubts.filter((one) => !offersOnly(one, finder, verdict)),
     question: askForSystems(finder, design),
     isGuessed: chosen.correct === undefined,
   };
 }
+
+/** Verdicts are expected to differ from the marks, which is no reason to doubt those. */
+const offersOnly = ({ alternatives }: Doubt, finder: ColumnFinder, verdict: number): boolean =>
+  verdict !== ABSENT && alternatives.length === 1 && alternatives[0] === finder.name(verdict);
 
 /** A column such as "judge_cost" or "cost_cents" may not be the attempt's cost in dollars, so the user decides. */
 function offerCosts(finder: ColumnFinder): void {
@@ -137,6 +144,8 @@ export function holdsAttempts(written: CellTable): boolean {
   const { table, at } = findLayout(written);
   const hasTaskColumn = findCandidates(table.names, 'task').length > 0;
   const canBeGraded = at.correct !== ABSENT || at.key !== ABSENT;
+  // A log of reviews without marks is opened too, to say what it lacks.
+  if (at.verdict !== ABSENT && at.task.length > 0 && at.repeat.length > 0) return true;
   if (!hasTaskColumn || !canBeGraded) return isShapedLikeAttempts(table);
 
   const wasExpanded = table.rows.length > written.rows.length;

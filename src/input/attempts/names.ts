@@ -7,9 +7,18 @@ import { columnKey } from '../delimited.ts';
 
 /**
  * `correct` is the mark, which says whether the attempt succeeded. `answer` is what the model gave, and `key` is
- * the right answer, for a table without marks. `group` separates models and settings.
+ * the right answer, for a table without marks. `group` separates models and settings. `verdict` is a reviewer's.
  */
-export const ATTEMPT_ROLES = ['task', 'correct', 'answer', 'key', 'group', 'tokens', 'cost'] as const;
+export const ATTEMPT_ROLES = [
+  'task',
+  'correct',
+  'answer',
+  'key',
+  'group',
+  'tokens',
+  'cost',
+  'verdict',
+] as const;
 export type AttemptRole = (typeof ATTEMPT_ROLES)[number];
 
 /**
@@ -83,6 +92,7 @@ const USUAL_NAMES: Record<AttemptRole, readonly string[]> = {
     ...splitWords('numgeneratedtokens totaloutputtokens'),
   ],
   cost: splitWords('cost costusd totalcost totalcostusd usd dollars price'),
+  verdict: splitWords('verdict review reviewer approved rejected decision'),
 };
 
 /** Tried after all other names. */
@@ -138,6 +148,10 @@ const ROLE_WORDS: Record<AttemptRole, { nouns: readonly string[]; qualifiers: re
   cost: {
     nouns: splitWords('cost usd dollars'),
     qualifiers: [...AMOUNT_QUALIFIERS, ...splitWords('spend price in billed inference agent')],
+  },
+  verdict: {
+    nouns: splitWords('verdict review reviewer critic approved rejected'),
+    qualifiers: splitWords('is was by judge check decision result status'),
   },
 };
 

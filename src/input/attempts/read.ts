@@ -16,7 +16,8 @@ import { findStatedAnswer, isCutOff, isNoAnswerMarker, normalizeAnswer } from '.
 import { createGrader, isErrorMark, isUnmarked, listFailureKinds } from './marks.ts';
 import { isAverageName, isCrashName, isErrorName } from './columnKinds.ts';
 import type { AttemptColumns, AttemptRole } from './names.ts';
-import { dropReruns, dropRetries } from './repeats.ts';
+import { dropReruns, separateRetries } from './repeats.ts';
+import { readRejection } from './verdicts.ts';
 
 /** A column such as "accuracy" holds averages if more than this share of its values lie between 0 and 1. */
 const MAX_FRACTION_SHARE = 0.8;
@@ -39,10 +40,14 @@ export interface Attempt {
   tokens?: number;
   /** In dollars. */
   cost?: number;
+  /** A reviewer's verdict. */
+  isRejected?: boolean;
 }
 
 export interface AttemptSet {
   attempts: Attempt[];
+  /** The attempts that followed a failure or a rejection, in their order at each task. They are not among `attempts`. */
+  retries?: Attempt[];
   /** The names of the columns that were used. */
   columns: AttemptColumns;
   warnings: string[];
@@ -202,7 +207,12 @@ function checkRequiredColumns({ table, at, question }: AttemptLayout): void {
   };
   if (at.task.length === 0) refuse('task', 'names the task');
   if (at.correct === ABSENT && at.key === ABSENT)
-    refuse('correct', 'says whether an attempt was correct, and no answer and key to compare');
+    refuse(
+      'correct',
+      at.verdict === ABSENT
+        ? 'says whether an attempt was correct, and no answer and key to compare'
+        : 'says whether an attempt was correct, as tests or people found, for which a reviewer’s verdict cannot stand in',
+    );
   if (question) throw new RangeError(`${question.role}: ${question.reason}`);
 }
 
@@ -234,11 +244,17 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
       model: modelOf(row),
       tokens: tokensOf(row),
       cost: costOf(row),
+      ...(at.verdict !== ABSENT && { isRejected: readRejection(table, at.verdict, row) }),
     }),
   );
   dropNoAnswerMarkers(all, report);
-  // If attempts always stop at the first success, only each task's first one is a fair sample.
-  const attempts = dropRetries(all, report);
+  const counter = at.repeat.findLast((column) => rows.every(({ cells }) => isNumeric(cells[column] ?? '')));
+  const numbers = rows.map(({ cells }, i) => (counter === undefined ? i : Number(cells[counter])));
+  const { attempts, retries } = separateRetries(all, numbers);
+  if (retries.length > 0)
+    report.warnings.push(
+      `Tasks were only attempted again after a failure or a rejection, so first attempts alone give the accuracy. Retries: ${retries.length}.`,
+    );
   const wrongRows = rows.filter((_, i) => grades[i] === 0);
   const warnings = [
     ...describeComparison(layout, rows),
@@ -248,7 +264,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     ...describeErrors(layout, wrongRows),
     ...describePartialCredit(grades.filter((grade) => grade > 0 && grade < 1).length),
   ];
-  return { attempts, columns, warnings, doubts };
+  return { attempts, ...(retries.length > 0 && { retries }), columns, warnings, doubts };
 }
 
 export const readAttempts = (table: CellTable, chosen?: AttemptColumns): AttemptSet =>

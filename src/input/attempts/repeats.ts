@@ -1,5 +1,5 @@
 /** Leaves out the rows that are no independent attempts: later rounds of a debate, reruns and retries. */
-import { group as groupBy, max } from 'd3';
+import { group as groupBy, max, sort } from 'd3';
 import { columnKey, type TextRow } from '../delimited.ts';
 import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
@@ -66,28 +66,38 @@ export function dropReruns(
   return rows.filter((row) => kept.has(row));
 }
 
-/** Whether no task was attempted again after a success, while several were after a failure. */
-const stopsAtFirstSuccess = (byTask: readonly { correct: boolean }[][]): boolean =>
-  byTask.every((attempts) => attempts.slice(0, -1).every(({ correct }) => !correct)) &&
-  byTask.some((attempts) => attempts.length === 1 && attempts[0].correct) &&
-  byTask.filter((attempts) => attempts.length > 1).length >= MIN_RETRIED_TASKS;
+interface Outcome {
+  task: string;
+  model?: string;
+  correct: boolean;
+  isRejected?: boolean;
+}
 
-/** If a model's attempts always end at the first success, only each task's first attempt is a fair sample. */
-export function dropRetries<T extends { task: string; model?: string; correct: boolean }>(
-  attempts: T[],
-  report: ImportReport,
-): T[] {
-  const retries = new Set<T>();
-  for (const ofModel of groupBy(attempts, ({ model }) => model).values()) {
+/** Whether no task was attempted again after a success, while several were after a failure. A verdict overrules a mark. */
+function stopsAtFirstSuccess(byTask: readonly Outcome[][]): boolean {
+  const passes = ({ correct, isRejected = !correct }: Outcome): boolean => !isRejected;
+  return (
+    byTask.every((attempts) => !attempts.slice(0, -1).some(passes)) &&
+    byTask.some((attempts) => attempts.length === 1 && passes(attempts[0])) &&
+    byTask.filter((attempts) => attempts.length > 1).length >= MIN_RETRIED_TASKS
+  );
+}
+
+/**
+ * If a model's attempts always end at the first success, only each task's first attempt is a fair sample, and the
+ * others are retries. `numbers` order the attempts at a task.
+ */
+export function separateRetries<T extends Outcome>(
+  all: readonly T[],
+  numbers: readonly number[],
+): { attempts: T[]; retries: T[] } {
+  const ordered = sort(all.keys(), (i) => numbers[i]).map((i) => all[i]);
+  const retries = [...groupBy(ordered, ({ model }) => model).values()].flatMap((ofModel) => {
     const byTask = [...groupBy(ofModel, ({ task }) => task).values()];
-    if (!stopsAtFirstSuccess(byTask)) continue;
-    for (const attempt of byTask.flatMap((ofTask) => ofTask.slice(1))) retries.add(attempt);
-  }
-  if (retries.size > 0)
-    report.warnings.push(
-      `Tasks were only attempted again after a failure, so first attempts alone count. Left out ${countOf(retries.size, 'later attempts')}.`,
-    );
-  return attempts.filter((attempt) => !retries.has(attempt));
+    return stopsAtFirstSuccess(byTask) ? byTask.flatMap((ofTask) => ofTask.slice(1)) : [];
+  });
+  const isRetry = new Set(retries);
+  return { attempts: all.filter((attempt) => !isRetry.has(attempt)), retries };
 }
 
 /**

@@ -31,7 +31,16 @@ function reportOf(
     model: 'small',
     tasks: 30,
     attempts: 30 * recorded.length,
-    parameters: { accuracy: 0.5, correlation: null, sameError: null, noAnswer: null },
+    parameters: {
+      accuracy: 0.5,
+      correlation: null,
+      sameError: null,
+      noAnswer: null,
+      retrySuccess: null,
+      catches: null,
+      falseRejections: null,
+    },
+    rates: null,
     tokens: null,
     cost: null,
     curve: recorded.map((vote, i) => ({
@@ -151,7 +160,7 @@ it('lists only the figures that are known', () => {
     ['Accuracy', '50.0%'],
   ];
   expect(listFigures(pilot())).toEqual(known);
-  const parameters = { accuracy: 0.5, correlation: 0, sameError: 0.25, noAnswer: 0.1 };
+  const parameters = { ...pilot().parameters, correlation: 0, sameError: 0.25, noAnswer: 0.1 };
   expect(listFigures(pilot({ parameters, tokens: 1200.4, cost: 0.5 }))).toEqual([
     ...known,
     ['Variation between tasks', '0.0% (0% if all are equally hard)'],

@@ -9,6 +9,14 @@ import {
   SUSPECT_KEYS_TITLE,
   tabulateGains,
 } from '../../../analysis/attempts/describe.ts';
+import {
+  describeMissingRates,
+  describeRetries,
+  hasReviews,
+  tabulateRates,
+  tabulateRetries,
+} from '../../../analysis/attempts/describeRates.ts';
+import type { MeasuredRates } from '../../../analysis/attempts/rates.ts';
 import { describeEqualCost } from '../../../analysis/attempts/equalCost.ts';
 import type { AttemptsReport, ModelReport } from '../../../analysis/attempts/report.ts';
 import { listSome, quote } from '../../../input/report.ts';
@@ -24,6 +32,12 @@ Examples:
   murmuration attempts seeds/ --at 15 --catches 0.9 --alarms 0.05
   murmuration attempts logs/gpqa.eval`;
 
+const formatRates = (rates: MeasuredRates): string[] => [
+  formatColumns(tabulateRates(rates)),
+  ...(rates.curve.length > 0 ? [describeRetries(rates), formatColumns(tabulateRetries(rates))] : []),
+  ...describeMissingRates(rates),
+];
+
 function formatModel(report: ModelReport): string {
   const suspects = report.suspectKeys.map(({ task, answer }) => `${quote(task)} (${quote(answer)})`);
   return [
@@ -31,6 +45,7 @@ function formatModel(report: ModelReport): string {
     ...[describeAskedSize(report), describeChecker(report)].filter(Boolean),
     formatColumns(listFigures(report).map(([label, value]) => [label, ` ${value}`])),
     ...(report.forecast.length > 0 ? [formatColumns(tabulateGains(report))] : []),
+    ...(report.rates && hasReviews(report.rates) ? formatRates(report.rates) : []),
     ...(suspects.length > 0 ? [`${SUSPECT_KEYS_TITLE}: ${listSome(suspects, 10)}.`] : []),
     ...report.notes,
   ].join('\n\n');
@@ -51,7 +66,7 @@ function formatReport(report: AttemptsReport): string {
 export function addAttempts(program: Command): void {
   program
     .command('attempts')
-    .description('measure and forecast what voting and more attempts add to your own evaluation')
+    .description('measure and forecast what voting, more attempts and retries add to your own evaluation')
     .argument(
       '<file>',
       'an evaluation’s results as CSV or JSON, an Inspect log, or a folder of results or traces',
@@ -66,13 +81,14 @@ export function addAttempts(program: Command): void {
       parseNumber,
     )
     .option('--alarms <share>', 'the share of correct attempts that the checker rejects', parseNumber)
-    .option('--task <columns>', 'the columns that name the task (default: guessed, like the next six)')
+    .option('--task <columns>', 'the columns that name the task (default: guessed, like the next seven)')
     .option('--correct <columns>', 'the column that says whether an attempt was correct, or one per attempt')
     .option('--answer <columns>', 'the column with the final answer, one per attempt, or none')
     .option('--key <column>', 'the column with the right answer, to compare the answers with')
     .option('--group <columns>', 'the columns that separate models and settings, or none')
     .option('--tokens <column>', 'the column with the tokens, or none')
     .option('--cost <column>', 'the column with the cost in dollars, or none')
+    .option('--verdict <column>', 'the column in which a reviewer approves or rejects, or none')
     .option('--json', 'print JSON')
     .addHelpText('after', HELP)
     .action(async (file: string, { json, ...options }: AttemptsOptions & { json?: boolean }) => {

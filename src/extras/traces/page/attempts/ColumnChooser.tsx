@@ -33,6 +33,7 @@ const ROLE_LABELS: Record<AttemptRole, string> = {
   group: 'One result per',
   tokens: 'Tokens',
   cost: 'Cost ($)',
+  verdict: 'Verdict',
 };
 
 const labelColumns = (value: string): string =>

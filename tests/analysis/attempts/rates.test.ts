@@ -1,0 +1,105 @@
+import { describe, expect, it } from 'vitest';
+import { describeMissingRates } from '../../../src/analysis/attempts/describeRates.ts';
+import { predictSuccess } from '../../../src/analysis/attempts/rates.ts';
+import { analyzeAttempts } from '../../../src/analysis/attempts/report.ts';
+import { holdsAttempts } from '../../../src/input/attempts/layout.ts';
+import { readAttempts } from '../../../src/input/attempts/read.ts';
+import { readAttemptTable } from '../../../src/input/attempts/table.ts';
+
+/** A history has a letter for each attempt: r is right and w wrong, and a capital was rejected. */
+function rowsOf(counts: Record<string, number>, words = ['approved', 'rejected']): string[] {
+  return Object.entries(counts).flatMap(([history, count], kind) =>
+    Array.from({ length: count }, (_, task) =>
+      history
+        .split('')
+        .map((letter, i) =>
+          [`t${kind}-${task}`, i + 1, Number(/r/i.test(letter)), words[Number(/[RW]/.test(letter))]].join(),
+        ),
+    ).flat(),
+  );
+}
+
+const HEADER = 'task,attempt,correct,verdict';
+const tableOf = (header: string, rows: string[]) => readAttemptTable([header, ...rows].join('\n'));
+const reportOf = (header: string, rows: string[]) => analyzeAttempts(readAttempts(tableOf(header, rows)));
+const ratesOf = (header: string, rows: string[]) =>
+  reportOf(header, rows).models[0].rates ?? expect.unreachable();
+const withoutColumn = (rows: string[], column: number) =>
+  rows.map((row) => row.split(',').toSpliced(column, 1).join());
+
+describe('a log without verdicts', () => {
+  // The counts of Llama 4 Scout on MBPP, in Johin2/iterative-code-repair (MIT).
+  const rows = withoutColumn(rowsOf({ r: 168, wr: 31, wwr: 8, wwwr: 6, wwwwr: 1, wwwww: 43 }), 3);
+  const [{ parameters, rates }] = reportOf('task,attempt,correct', rows).models;
+
+  it('gives the accuracy and the retry success, with their counts', () => {
+    expect(parameters.accuracy).toBeCloseTo(0.6537, 4);
+    expect(parameters.retrySuccess).toBeCloseTo(0.533, 3);
+    expect(rates?.retrySuccess).toMatchObject({ count: 31, total: 89 });
+    expect([rates?.retrySuccess?.low.toFixed(2), rates?.retrySuccess?.high.toFixed(2)]).toEqual([
+      '0.39',
+      '0.70',
+    ]);
+  });
+
+  it('has the record beside the rule', () => {
+    const list = (key: 'recorded' | 'predicted') =>
+      rates?.curve.slice(1).map((point) => point[key].toFixed(2));
+    expect(list('recorded')).toEqual(['77.43', '80.54', '82.88', '83.27']);
+    expect(list('predicted')).toEqual(['77.43', '81.36', '83.53', '84.96']);
+  });
+});
+
+describe('a log with verdicts', () => {
+  const counts = { r: 54, Rr: 5, Rw: 1, w: 8, Wr: 8, WWr: 4, WWW: 20 };
+  const rows = rowsOf(counts);
+
+  it('gives the reviewer’s rates, and counts a retry of right work', () => {
+    const { models, warnings } = reportOf(HEADER, rows);
+    expect(models[0].parameters).toMatchObject({ accuracy: 0.6, catches: 0.8, falseRejections: 0.1 });
+    expect(models[0].parameters.retrySuccess).toBeCloseTo(0.25 / 0.6);
+    expect(models[0].rates?.curve.map(({ recorded }) => recorded)).toEqual([60, 67, 71]);
+    expect(warnings).toEqual([expect.stringContaining('Retries: 62.')]);
+  });
+
+  it.each([
+    ['newest first', HEADER, rows.toReversed()],
+    ['with pass and fail', HEADER, rowsOf(counts, ['pass', 'fail'])],
+    ['with a flag for approvals', 'task,attempt,correct,approved', rowsOf(counts, ['true', 'false'])],
+    ['with a flag for rejections', 'task,attempt,correct,is_rejected', rowsOf(counts, ['0', '1'])],
+    ['in other words', 'task,attempt,correct,review_decision', rowsOf(counts, ['Accept', 'Revise'])],
+    ['without numbers', 'task,correct,verdict', withoutColumn(rows, 1)],
+  ])('is read the same %s', (_, header, other) => {
+    expect(holdsAttempts(tableOf(header, other))).toBe(true);
+    expect(ratesOf(header, other)).toEqual(ratesOf(HEADER, rows));
+    expect(reportOf(header, other).warnings).toHaveLength(1);
+  });
+
+  it('is refused without marks, or with a verdict that cannot be read', () => {
+    const unmarked = withoutColumn(rows, 2);
+    expect(holdsAttempts(tableOf('task,attempt,verdict', unmarked))).toBe(true);
+    expect(() => reportOf('task,attempt,verdict', unmarked)).toThrow('a reviewer’s verdict cannot stand in');
+    expect(() => reportOf(HEADER, [...rows, 'x,1,1,maybe'])).toThrow(
+      '"maybe"; expected approved or rejected',
+    );
+  });
+});
+
+it.each([
+  [{ r: 5, W: 5, R: 1 }, 'Retry success needs wrong first attempts that were retried'],
+  [{ r: 5, R: 1 }, 'Catches need a verdict on a wrong first attempt'],
+  [{ w: 2, Wr: 3 }, 'it needs a right first attempt'],
+  [{ r: 5, Wr: 3 }, 'Every verdict agrees with its mark'],
+])('says what the log %o lacks', (counts, text) => {
+  expect(describeMissingRates(ratesOf(HEADER, rowsOf(counts))).join()).toContain(text);
+});
+
+it('takes no rates from tasks that were repeated whatever their result', () => {
+  const [{ rates, parameters }] = reportOf(HEADER, rowsOf({ rr: 5, Wr: 3, rW: 3 })).models;
+  expect([rates, parameters.retrySuccess]).toEqual([null, null]);
+});
+
+it('predicts the exact success of one worker under a reviewer', () => {
+  const rates = { accuracy: 0.6, retrySuccess: 0.5, catches: 0.8, falseRejections: 0.1 };
+  expect(predictSuccess(rates, 2)[2]).toBeCloseTo(0.7109, 4);
+});
