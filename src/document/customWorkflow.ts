@@ -1,6 +1,7 @@
 /** Looks at a scenario's workflow. It may be large and is read on every frame, so it is parsed at most once. */
 import { MAX_PINNED_RUNS } from '../content/schema/document.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
+import { findStrongCatches } from '../engine/contract/strongCatches.ts';
 import type { Amount, Workflow } from '../engine/contract/workflow.ts';
 import { hasAccuracy, hasCopies, hasSeparateTasks } from '../engine/contract/workflowRates.ts';
 
@@ -35,6 +36,8 @@ interface WorkflowFacts {
   workflow?: Workflow;
   hasAccuracy: boolean;
   dependsOnRetryRule?: boolean;
+  /** What the nodes give a parameter that the scenario does not set. */
+  impliedValues?: Readonly<Record<string, number | undefined>>;
   /** The idealization that its success depends on most. */
   assumption?: string;
   hasAssumedTokens?: boolean;
@@ -42,7 +45,7 @@ interface WorkflowFacts {
 }
 
 const WITHOUT_RATES: WorkflowFacts = {
-  overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS, 'retry', 'retrySuccess'],
+  overriddenKeys: [...MODEL_KEYS, ...ACCURACY_KEYS, 'retry', 'retrySuccess', 'strongCatches'],
   hasAccuracy: false,
 };
 
@@ -59,7 +62,7 @@ function findOverridden(workflow: Workflow): string[] {
     ...(hasTwoModels ? [] : MODEL_KEYS),
     ...(hasAccuracy(workflow) ? [] : ACCURACY_KEYS),
     ...(dependsOnRetryRule(workflow) ? [] : ['retry']),
-    ...(hasRetries(workflow) ? [] : ['retrySuccess']),
+    ...(hasRetries(workflow) ? [] : ['retrySuccess', 'strongCatches']),
     ...Object.keys(workflow.holdsFor ?? {}),
   ];
 }
@@ -67,11 +70,9 @@ function findOverridden(workflow: Workflow): string[] {
 function findAssumption({ nodes }: Workflow): string | undefined {
   const copied = Object.values(nodes).find((node) => node.accuracy !== undefined && hasCopies(node));
   const isChecked = Object.values(nodes).some(({ check }) => check);
-  if (isChecked && copied?.work === 'total')
-    return 'Assumes parts fail independently, so only a wrong one is redone. That flatters wide teams.';
-  return isChecked || copied
-    ? 'Assumes that attempts at one task fail independently, apart from its difficulty.'
-    : undefined;
+  if (copied?.work === 'total' && isChecked)
+    return 'Assumes parts fail independently, so only a wrong one is redone.';
+  return copied && 'Assumes that copies fail independently, apart from a task’s difficulty.';
 }
 
 function readFacts(graph: string): WorkflowFacts {
@@ -84,6 +85,7 @@ function readFacts(graph: string): WorkflowFacts {
       workflow,
       hasAccuracy: isRated,
       dependsOnRetryRule: dependsOnRetryRule(workflow),
+      impliedValues: { strongCatches: findStrongCatches(workflow) },
       assumption: isRated ? findAssumption(workflow) : undefined,
       hasAssumedTokens: assumed.has('input') || assumed.has('output'),
       hasAssumedKinds: assumed.has('kind'),

@@ -131,9 +131,12 @@ const withUsersNames = (key: string, param: Param, choice: Choice): Param =>
 export const isSameParam = (a: Param | undefined, b: Param | undefined): boolean =>
   a?.item ? a.item.label === b?.item?.label : a?.label === b?.label;
 
+const impliedValue = (choice: Choice, key: string): Value | undefined =>
+  workflowFactsOf(choice)?.impliedValues?.[key];
+
 /** The parameters of a module that apply with its current settings. */
 export function parametersOf({ path, choice, description: { params } }: ScenarioModule): Parameter[] {
-  const valueOf = (key: string): Value => choice[key] ?? params[key]?.default;
+  const valueOf = (key: string): Value => choice[key] ?? impliedValue(choice, key) ?? params[key]?.default;
   const overridden = workflowFactsOf(choice)?.overriddenKeys ?? [];
   function applies([key, param]: [string, Param]): boolean {
     if (overridden.includes(key)) return false;
@@ -160,7 +163,7 @@ export function findParameter(catalog: Catalog, scenario: Scenario, path: string
   const module = modulesOf(catalog, scenario).find((candidate) => candidate.path === owner);
   if (!module || !Object.hasOwn(module.description.params, key)) return undefined;
   const param = withUsersNames(key, module.description.params[key], module.choice);
-  return { path, param, value: module.choice[key] ?? param.default };
+  return { path, param, value: module.choice[key] ?? impliedValue(module.choice, key) ?? param.default };
 }
 
 /** A new value by its path, together with the other end of its range if it would pass that. */
@@ -183,8 +186,12 @@ export function keepRangeOrdered(
 export function withValue(scenario: Scenario, path: string, value: Value | Choice): Scenario {
   const [field, ...rest] = path.split('.');
   if (rest.length === 0) return { ...scenario, [field]: value };
-  if (!isListFamily(field))
-    return { ...scenario, [field]: { ...scenario[field as SingleFamily], [rest[0]]: value } };
+  if (!isListFamily(field)) {
+    const choice = { ...scenario[field as SingleFamily], [rest[0]]: value } as Choice;
+    // A slider that returns to the workflow's own value gives the scenario that it left, and so finds its results.
+    if (value === impliedValue(choice, rest[0])) delete choice[rest[0]];
+    return { ...scenario, [field]: choice };
+  }
   const choices = scenario[field]?.map((choice, index) =>
     index === Number(rest[0]) ? { ...choice, [rest[1]]: value } : choice,
   );

@@ -55,8 +55,8 @@ export function scenarioWithData({ kind, text, values, report }: ImportedData, c
   const choice: Choice = base[family].id === module ? { ...base[family] } : { id: module };
   // A known optimum belongs to the previous instance.
   if (kind === 'jobShop') delete choice.optimum;
-  // The roles that had the strong model belong to the previous workflow.
-  if (kind === 'workflow') delete choice.strongFor;
+  // The roles that had the strong model, and what it caught, belong to the previous workflow.
+  if (kind === 'workflow') for (const key of ['strongFor', 'strongCatches']) delete choice[key];
   // `values` is keyed by paths such as "topology.graph". All but "agents" name a parameter of this module.
   for (const [path, value] of Object.entries(values))
     if (path !== 'agents') choice[path.slice(family.length + 1)] = value;

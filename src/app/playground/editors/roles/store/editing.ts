@@ -2,7 +2,9 @@
 import type { PlaygroundDocument } from '../../../../../content/schema/document.ts';
 import { customWorkflowOf } from '../../../../../document/customWorkflow.ts';
 import { controlsOf } from '../../../../../document/presentation.ts';
+import type { Value } from '../../../../../engine/contract/params.ts';
 import type { Choice, Scenario } from '../../../../../engine/contract/scenario.ts';
+import { withStrongCatches } from '../../../../../engine/contract/strongCatches.ts';
 import type { Workflow } from '../../../../../engine/contract/workflow.ts';
 import { patterns } from '../../../../../engine/contract/workflowPatterns.ts';
 import { hasAccuracy, type StrongFor } from '../../../../../engine/contract/workflowRates.ts';
@@ -20,7 +22,8 @@ export function readWorkflow(catalog: Catalog, scenario: Scenario): Workflow {
   const pattern = valueOf('pattern');
   if (pattern !== 'custom') return patterns[pattern as keyof typeof patterns];
   const workflow: Workflow = JSON.parse(customWorkflowOf(scenario) || String(valueOf('graph')));
-  return withModelsOf(workflow, valueOf('strongFor') as StrongFor);
+  const caught = withStrongCatches(workflow, Number(valueOf('strongCatches')));
+  return withModelsOf(caught, valueOf('strongFor') as StrongFor);
 }
 
 const listModels = ({ nodes }: Workflow): string =>
@@ -41,13 +44,26 @@ function withNewControls(
   return { ...document, view: { ...document.view, controls } };
 }
 
-export function editWorkflow(controller: PlaygroundController, edit: Edit): Promise<void> {
+/** `values` are parameters of the environment that change in the same step. */
+export function editWorkflow(
+  controller: PlaygroundController,
+  edit: Edit,
+  values: Record<string, Value> = {},
+): Promise<void> {
   return controller.restartAs((state) => {
     const settings = acceptedSettings(state);
     const before = readWorkflow(state.catalog, settings);
     const after = edit(before);
-    if (JSON.stringify(after) === JSON.stringify(before)) return undefined;
-    const environment: Choice = { ...settings.environment, pattern: 'custom', graph: JSON.stringify(after) };
+    if (JSON.stringify(after) === JSON.stringify(before) && Object.keys(values).length === 0)
+      return undefined;
+    const environment: Choice = {
+      ...settings.environment,
+      ...values,
+      pattern: 'custom',
+      graph: JSON.stringify(after),
+    };
+    // The graph now holds its value.
+    delete environment.strongCatches;
     // Otherwise `strongFor` would overrule the model that was just chosen, or stay in force without its control.
     if (listModels(after) !== listModels(before) || !hasAccuracy(after)) delete environment.strongFor;
     return {

@@ -1,8 +1,7 @@
 /** Draws the errors that a node's copies make themselves, whatever they were given. A run has one `OwnErrors`. */
-import { mendChance, spoilChance } from '../../../../contract/retryRule.ts';
+import { mendChance, partAccuracy, spoilChance } from '../../../../contract/retryRule.ts';
 import type { Work } from '../../../../contract/workflow.ts';
-import { exp, lgamma, log, pow } from '../../../../math/index.ts';
-import { betaShape } from '../../../tasks/attemptCurves.ts';
+import { log, pow } from '../../../../math/index.ts';
 import { successAt, tabulateDifficulty } from '../attempts/difficulty.ts';
 import type { Luck } from './luck.ts';
 import type { Settings } from './params.ts';
@@ -11,15 +10,12 @@ const MAX_TABLES = 200;
 /** The start draws nothing else, so its stream gives the difficulties. */
 const DIFFICULTY_STREAM = 0;
 
-const isUniform = (accuracy: number, correlation: number): boolean =>
-  correlation === 0 || accuracy === 0 || accuracy === 1;
-
 /** By accuracy: the table for the correlation that it last had. */
 const tables = new Map<number, { correlation: number; table: Float64Array }>();
 
 /** The accuracy on the task that is easier than a share `rank` of all tasks. */
 function accuracyAt(accuracy: number, correlation: number, rank: number): number {
-  if (isUniform(accuracy, correlation)) return accuracy;
+  if (correlation === 0 || accuracy === 0 || accuracy === 1) return accuracy;
   const model = { accuracy, correlation, sameError: 0, noAnswer: 0 };
   let known = tables.get(accuracy);
   if (known?.correlation !== correlation) {
@@ -28,15 +24,6 @@ function accuracyAt(accuracy: number, correlation: number, rank: number): number
     tables.set(accuracy, known);
   }
   return successAt(model, known.table, rank);
-}
-
-/** The accuracy on one of a job's `parts`, over all jobs: the mean of p^(1/parts), where p has a Beta distribution. */
-export function partAccuracy(accuracy: number, correlation: number, parts: number): number {
-  if (parts === 1) return accuracy;
-  const power = 1 / parts;
-  if (isUniform(accuracy, correlation)) return pow(accuracy, power);
-  const [a, b] = betaShape({ accuracy, correlation, sameError: 0, noAnswer: 0 });
-  return exp(lgamma(a + power) - lgamma(a) + lgamma(a + b) - lgamma(a + b + power));
 }
 
 /**
@@ -104,7 +91,7 @@ export class OwnErrors {
       return hasError;
     }
     const { correlation, retrySuccess } = this.settings;
-    const mean = partAccuracy(accuracy, correlation, work === 'total' ? copies : 1);
+    const mean = partAccuracy(accuracy, correlation, work === 'total' ? copies : 1, pow);
     const { hasError, retries } = history;
     for (const copy of running) {
       const retry = ++retries[copy];

@@ -1,4 +1,4 @@
-import { choice, integer, number, text, type ValuesOf } from '../../../../contract/params.ts';
+import { choice, integer, number, percentage, text, type ValuesOf } from '../../../../contract/params.ts';
 import { atOnce, type Resumable } from '../../../../contract/resumable.ts';
 import { rejectValue } from '../../../../contract/values.ts';
 import { restrictableSettings, type Workflow } from '../../../../contract/workflow.ts';
@@ -9,6 +9,7 @@ import {
   ONLY_ROLE,
   type StrongFor,
 } from '../../../../contract/workflowRates.ts';
+import { withStrongCatches } from '../../../../contract/strongCatches.ts';
 import { readJson } from '../../../../parsing/json.ts';
 import { withOneAgent } from './alone.ts';
 import { patterns } from '../../../../contract/workflowPatterns.ts';
@@ -268,6 +269,12 @@ export const params = {
     step: 0.1,
     unit: '×',
   }),
+  strongCatches: percentage({
+    label: 'Strong reviewer catches',
+    help: 'How often a check with the strong model rejects a wrong part. It overrules the table of roles.',
+    default: 0,
+    zeroLabel: 'As in Roles',
+  }),
   correlation: number({
     label: 'Variation between tasks',
     help: 'Correlation between two attempts at one task. At 0% all tasks are equally hard; real models show 48% to 75%.',
@@ -298,7 +305,7 @@ export const params = {
   }),
   retrySuccess: number({
     label: 'Retry success',
-    help: 'How often a first retry mends a wrong part, as a multiple of a first attempt’s accuracy. It applies to all roles.',
+    help: 'How often a first retry mends a wrong part, as a multiple of a first attempt’s accuracy. It applies to all roles. The marks are medians of recorded retries.',
     words: 'repair rate, fix rate, self-correction',
     default: 0.5,
     min: 0,
@@ -306,6 +313,11 @@ export const params = {
     step: 0.01,
     unit: '×',
     when: { key: 'retry', is: ['harder'] },
+    marks: [
+      { value: 0.13, label: 'Reflexion' },
+      { value: 0.46, label: 'Repair' },
+      { value: 1.78, label: 'Aider' },
+    ],
   }),
   periodSeconds: number({
     label: 'Time between runs',
@@ -346,12 +358,15 @@ export function checkHolds({ holdsFor }: Workflow, settings: Settings): void {
 }
 
 /** A study plans the same text for every run, and a learned workflow can be long. */
-let latest: { graph: string; plan: Plan } | undefined;
+let latest: { graph: string; strongCatches: number; plan: Plan } | undefined;
 
 /** The workflow as the user has written or chosen it. */
-export function writtenPlanOf({ pattern, graph }: Values): Plan {
+export function writtenPlanOf({ pattern, graph, strongCatches }: Values): Plan {
   if (pattern !== 'custom') return planWorkflow(patterns[pattern]);
-  if (latest?.graph !== graph) latest = { graph, plan: planWorkflow(atOnce(readJson(graph))) };
+  if (latest?.graph !== graph || latest.strongCatches !== strongCatches) {
+    const { workflow } = planWorkflow(atOnce(readJson(graph)));
+    latest = { graph, strongCatches, plan: planWorkflow(withStrongCatches(workflow, strongCatches)) };
+  }
   return latest.plan;
 }
 

@@ -88,3 +88,18 @@ it.each([
   const calls = simulate(fourCalls, { variation }, 100).flatMap((run) => run.calls);
   expectShare(calls, ({ seconds }) => seconds > 5, share);
 });
+
+it('lets strongCatches overrule what a check catches with the strong model, and with that only', () => {
+  const review = {
+    check: { catches: 0.2, falseRejections: 0 },
+    next: [{ to: ['end'], ifRejected: true }, { to: ['end'] }],
+  };
+  const graph = JSON.stringify(workflowOf({ write: { accuracy: 0, next: [{ to: ['review'] }] }, review }));
+  const countCaught = (strongFor: Settings['strongFor'], strongCatches: number) =>
+    runPattern({ pattern: 'custom', graph, strongFor, strongCatches }, 131).filter(
+      ({ outcome }) => outcome === 'rejected',
+    ).length;
+  expect(countCaught('reviewer', 1)).toBe(131);
+  for (const count of [countCaught('reviewer', 0), countCaught('none', 1)])
+    expect(Math.abs(count - 0.2 * 131)).toBeLessThan(1);
+});

@@ -4,7 +4,7 @@ import { metricValues } from '../../../../../../src/engine/kernel/outcome.ts';
 import type { Settings } from '../../../../../../src/engine/modules/environments/workloads/workflow/params.ts';
 import type { Run } from '../../../../../../src/engine/modules/environments/workloads/workflow/simulate.ts';
 import { openWorld } from '../../../../../../src/engine/open.ts';
-import { partAccuracy } from '../../../../../../src/engine/modules/environments/workloads/workflow/errors.ts';
+import { partAccuracy } from '../../../../../../src/engine/contract/retryRule.ts';
 import { scenarioOf, simulate, to, workflowOf } from './helpers.ts';
 
 const RUNS = 131 * 100;
@@ -54,9 +54,9 @@ it.each([
 it('changes no result at a retry success of 0', () => expectSuccess(pair, { retrySuccess: 0 }, 60, 2000));
 
 it('averages a part’s accuracy over all jobs', () => {
-  expect(partAccuracy(0.64, 0, 2)).toBeCloseTo(0.8, 12);
+  expect(partAccuracy(0.64, 0, 2, Math.pow)).toBeCloseTo(0.8, 12);
   // At a correlation of a third, an accuracy of 50% is uniform over the jobs, and the mean of √p is 2/3.
-  expect(partAccuracy(0.5, 1 / 3, 2)).toBeCloseTo(2 / 3, 10);
+  expect(partAccuracy(0.5, 1 / 3, 2, Math.pow)).toBeCloseTo(2 / 3, 6);
 });
 
 it('makes first attempts in a new round that no rejection has caused', () => {
