@@ -6,6 +6,7 @@ import { announce } from '../../../common/store/announce.ts';
 import { showError } from '../../../common/store/errors.ts';
 import { preloadWorkersFor } from '../../../results/workers.ts';
 import { useController, usePlayground } from '../../context.ts';
+import { LogRates } from './LogRates.tsx';
 import { RoleRow } from './RoleRow.tsx';
 import { editWorkflow } from './store/editing.ts';
 import { listNodeChoices } from './store/nodeChoices.ts';
@@ -74,6 +75,7 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
           Confirm models and tools
         </button>
       )}
+      <LogRates workflow={workflow} />
     </details>
   );
 }

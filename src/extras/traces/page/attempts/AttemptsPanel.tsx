@@ -1,4 +1,6 @@
 import { type ReactNode, useRef, useState } from 'react';
+import { useStore } from 'zustand';
+import { describeRetries, hasReviews, NO_RETRIES } from '../../../../analysis/attempts/describeRates.ts';
 import { describeGains, describeNewTasks } from '../../../../analysis/attempts/describe.ts';
 import { describeEqualCost } from '../../../../analysis/attempts/equalCost.ts';
 import type { AnalysisOptions } from '../../../../analysis/attempts/report.ts';
@@ -13,18 +15,33 @@ import {
 import { showError } from '../../../../app/common/store/errors.ts';
 import { askForKind, openOwnFiles } from '../../../../app/common/store/handover.ts';
 import { useAsync } from '../../../../app/common/useAsync.ts';
+import { openWorkflowStore } from '../../../../app/playground/editors/roles/store/openWorkflow.ts';
 import { callTraceWorker } from '../store/connection.ts';
 import { CostChart } from './AttemptCharts.tsx';
 import { ColumnChooser, describeDoubt } from './ColumnChooser.tsx';
 import { ModelResults } from './ModelResults.tsx';
 import { QuestionFields } from './QuestionFields.tsx';
+import { RetryResults } from './RetryResults.tsx';
 import { useKeptFit } from './useKeptFit.ts';
 import './attempts.css';
 
-const SAMPLE = `task,model,answer,correct,cost
+const EVALUATION = {
+  text: 'Run each of your tasks about five times, and open the results as your tool wrote them: CSV or JSON, in one file or one per run. They need the task, and a mark or the right answer; a vote also needs the answer.',
+  sample: `task,model,answer,correct,cost
 q1,small,42,true,0.004
 q1,small,41,false,0.005
-q2,small,Paris,true,0.002`;
+q2,small,Paris,true,0.002`,
+  help: { page: 'attempts', anchor: 'your-own-evaluation' },
+};
+
+const LOG = {
+  text: 'Log a row for each attempt of one role, as CSV or JSON. Tests or people must say whether it was correct, also if it was approved. The verdict is optional.',
+  sample: `task,attempt,correct,verdict
+job1-part3,1,0,rejected
+job1-part3,2,1,approved
+job1-part4,1,1,approved`,
+  help: { page: 'workflows', anchor: 'your-own-rates' },
+};
 
 async function openChosen(files: readonly File[]): Promise<void> {
   if (await openOwnFiles(files)) closeDialog();
@@ -34,23 +51,16 @@ async function openChosen(files: readonly File[]): Promise<void> {
 /** Says which table is needed, and opens it whatever its columns are called. */
 function EvaluationPrompt(): ReactNode {
   const input = useRef<HTMLInputElement>(null);
+  const { text, sample, help } = useStore(openWorkflowStore) ? LOG : EVALUATION;
   return (
     <div className="report-stack attempts-prompt">
-      <p>
-        Run each of your tasks about five times, and open the results as your tool wrote them: CSV or JSON, in
-        one file or one per run. They need the task, and a mark or the right answer; a vote also needs the
-        answer. The files stay on your computer.
-      </p>
-      <pre>{SAMPLE}</pre>
+      <p>{text} The files stay on your computer.</p>
+      <pre>{sample}</pre>
       <div className="report-row">
         <button type="button" className="button primary" onClick={() => input.current?.click()}>
           Choose a file
         </button>
-        <button
-          type="button"
-          className="link"
-          onClick={() => openHelp({ page: 'attempts', anchor: 'your-own-evaluation' })}
-        >
+        <button type="button" className="link" onClick={() => openHelp(help)}>
           Formats and method
         </button>
       </div>
@@ -100,10 +110,13 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
     report?.models,
     !('attempts' in source),
   );
+  const workflow = useStore(openWorkflowStore);
+  const rates = shown && (workflow || hasReviews(shown.rates)) ? shown.rates : null;
   const verdict = report && describeEqualCost(report);
   const notes = [
     ...doubts.map((doubt) => (value?.preview ? describeDoubt(doubt) : doubt.reason)),
     ...(report?.warnings ?? []),
+    ...(workflow && shown && !rates ? [NO_RETRIES] : []),
   ];
   return (
     <div className="report-stack attempts" aria-busy={!isCurrent}>
@@ -127,9 +140,10 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
       {problem && <p role="alert">{problem}</p>}
       {shown && (
         <output className="report-answer">
-          {describeGains(shown)} {describeNewTasks(shown)}
+          {describeGains(shown)} {rates ? describeRetries(rates) : describeNewTasks(shown)}
         </output>
       )}
+      {rates && <RetryResults rates={rates} target={workflow} />}
       {[...new Set(notes)].map((note) => (
         <p key={note} className="report-note">
           {note}
@@ -144,7 +158,7 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
         />
       )}
       {onlyFile && <OtherKindButton file={onlyFile} isKindUnclear={isKindUnclear} />}
-      {shown && (
+      {shown && !rates && (
         <ModelResults
           keep={keep}
           report={shown}
