@@ -93,9 +93,10 @@ export function HandIn({ opened, learner }: { opened: OpenedLesson; learner: Lea
         </div>
       )}
       <p className="muted">
-        The file holds what you type here, your first answer to each prediction and mystery, your attempts and
-        code, and any use of Hint or Show a solution. It also has a random id for this browser, and how many
-        people had begun the lesson in it. Nothing is uploaded: send it to your teacher yourself.
+        The file holds what you type here, your first answer to each prediction and mystery, your attempts,
+        code and written reasons, and any use of Hint or Show a solution. It also has a random id for this
+        browser, and how many people had begun the lesson in it. Nothing is uploaded: send it to your teacher
+        yourself.
       </p>
     </section>
   );

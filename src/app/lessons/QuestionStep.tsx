@@ -10,6 +10,7 @@ import { FittedText } from '../playground/frame/present/FittedText.tsx';
 import type { PlaygroundController } from '../playground/store/controller.ts';
 import { QuestionReport, QuestionStage } from '../share/QuestionStage.tsx';
 import { questionHost } from './lessonHost.ts';
+import { TextStep } from './TextStep.tsx';
 
 // The questions of the built-in lessons have their points here.
 resultStore.addShipped(shippedCurves as unknown as ShippedCurves);
@@ -31,7 +32,7 @@ export function QuestionStep(props: QuestionStepProps): ReactNode {
   const isPresenting = useStore(presentingStore);
   const { question: link = '' } = step;
   const panel = <div className="lesson-panel">{children}</div>;
-  if (isConcealed) return <div className="lesson-slide">{panel}</div>;
+  if (isConcealed) return <TextStep>{children}</TextStep>;
   if (questionPageOf(link) === 'playground')
     return (
       <QuestionStage host={questionHost(step, isWaiting)} controller={controller} stage={step} text={panel} />

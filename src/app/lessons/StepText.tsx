@@ -13,6 +13,7 @@ interface StepTextProps {
   step: Step;
   /** The lesson's goal, on its first step. */
   goal?: string;
+  isHomework?: boolean;
   answer: Answer;
   /** What to watch until the verdict is due. Absent once it is. */
   waitingText?: string;
@@ -71,8 +72,9 @@ function Outcome({ prediction, answer, waitingText }: OutcomeProps): ReactNode {
 
 /** A step's title, text and prediction. */
 export function StepText({
-  step: { title, text = '', prediction },
+  step: { title, text = '', prediction, inClass },
   goal,
+  isHomework,
   answer,
   waitingText,
   revealsOnNext,
@@ -89,7 +91,7 @@ export function StepText({
           <Passage label="Goal" text={goal} />
         </div>
       )}
-      <PageHeading>{title}</PageHeading>
+      <PageHeading>{isHomework ? `Homework: ${title}` : title}</PageHeading>
       <p className={isExplained ? 'lesson-text lesson-setup' : 'lesson-text'}>
         <WithTerms text={text} />
       </p>
@@ -112,7 +114,7 @@ export function StepText({
               </button>
             ))
           )}
-          {!isAnswered && revealsOnNext && (
+          {!isAnswered && revealsOnNext && !inClass && (
             <p className="muted" role="status">
               <small>Reveal earns no mark.</small>
             </p>
@@ -122,7 +124,7 @@ export function StepText({
               <button type="button" className="link" onClick={() => onAnswer(SKIPPED)}>
                 Reveal without answering
               </button>{' '}
-              <small>(earns no mark)</small>
+              {!inClass && <small>(earns no mark)</small>}
             </p>
           )}
         </div>

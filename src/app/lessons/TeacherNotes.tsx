@@ -1,7 +1,8 @@
 import { Printer } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { mysteries } from '../../content/mysteries/index.ts';
-import { type Lesson, notesLabel, type Step } from '../../teaching/lessons/lesson.ts';
+import { cumsum } from 'd3';
+import { isHomework, type Lesson, notesLabel, type Step } from '../../teaching/lessons/lesson.ts';
 import { lessonLink } from '../../teaching/lessons/links.ts';
 import { formatQuantity } from '../common/format.ts';
 import { usePageTitle } from '../common/usePageTitle.ts';
@@ -10,7 +11,8 @@ import { PageHeading } from './PageHeading.tsx';
 import { Passage } from './Passage.tsx';
 import { Sources } from './Sources.tsx';
 
-function StepNotes({ text, prediction, challenge, exercise, mystery, action, real, notes }: Step): ReactNode {
+function StepNotes({ step, notesTitle }: { step: Step; notesTitle: string }): ReactNode {
+  const { text, prediction, challenge, exercise, mystery, action, real, explain, notes } = step;
   const goals = challenge?.goals.map(
     (goal) => `${goal.label}: ${describeBounds({ ...goal, secret: false })}.`,
   );
@@ -50,7 +52,8 @@ function StepNotes({ text, prediction, challenge, exercise, mystery, action, rea
       <Passage label="Action" text={action?.label} />
       <Passage label="Then" text={action?.outcome} />
       <Passage label="Measured" text={real && `${real.text} (${real.source.label})`} />
-      <Passage label="In class" text={notes} />
+      <Passage label="Ask" text={explain} />
+      <Passage label={notesTitle} text={notes} />
     </>
   );
 }
@@ -58,8 +61,9 @@ function StepNotes({ text, prediction, challenge, exercise, mystery, action, rea
 /** The whole lesson with its answers, laid out for printing. */
 export function TeacherNotes({ id, lesson }: { id: string; lesson: Lesson }): ReactNode {
   usePageTitle(`${notesLabel(lesson)}: ${lesson.title}`);
+  const ends = cumsum(lesson.steps, ({ minutes }) => minutes);
   return (
-    <article className="lesson-page lesson-document">
+    <article className="lesson-page lesson-document lesson-notes">
       <div className="lesson-page-heading">
         <div>
           <PageHeading>{lesson.title}</PageHeading>
@@ -82,9 +86,13 @@ export function TeacherNotes({ id, lesson }: { id: string; lesson: Lesson }): Re
           <h2>
             <a href={`#${lessonLink(id, index + 1)}`}>
               {index + 1}. {step.title}
-            </a>
+            </a>{' '}
+            <small className="muted">
+              {step.minutes && `${ends[index] - step.minutes}–${ends[index]} min`}
+              {isHomework(step, lesson) && ' Homework'}
+            </small>
           </h2>
-          <StepNotes {...step} />
+          <StepNotes step={step} notesTitle={isHomework(step, lesson) ? 'Marking' : 'In class'} />
         </section>
       ))}
       {lesson.takeaway && (

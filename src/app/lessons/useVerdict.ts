@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import { useStore } from 'zustand';
-import type { Step } from '../../teaching/lessons/lesson.ts';
+import { isTextOnly, type Step } from '../../teaching/lessons/lesson.ts';
 import { questionControls } from '../../teaching/lessons/questionControls.ts';
 import { findVerdictTime, isResultMeasured, skipToTime, watchForTime } from './store/verdict.ts';
 import type { PlaygroundController } from '../playground/store/controller.ts';
@@ -37,8 +37,9 @@ export function useVerdict(controller: PlaygroundController, step: Step | undefi
   useEffect(() => {
     if (isPending && seconds !== undefined) return watchForTime(controller, seconds, release);
   }, [controller, isPending, seconds, release]);
-  // A question with a page of its own shows its results as soon as it opens.
-  const isImmediate = step?.question !== undefined && questionControls(step.question) === null;
+  // A question with a page of its own shows its results as soon as it opens, and a text has none to wait for.
+  const hasOwnPage = step?.question !== undefined && questionControls(step.question) === null;
+  const isImmediate = hasOwnPage || (step !== undefined && isTextOnly(step));
   const isPlaying = useStore(controller.clock.status, ({ playing }) => playing);
   const runText = isPlaying ? 'Watch the run for the answer.' : 'Press Play to find out.';
   return {

@@ -13,8 +13,9 @@ export const MAX_GOALS = 6;
 export const MAX_LINKS = 4;
 export const MAX_TITLE_LENGTH = 200;
 export const MAX_TEXT_LENGTH = 4000;
+export const MAX_REASON_LENGTH = 600;
 
-/** A Playground or question state, and how much of its interface is shown. It has exactly one of the two states. */
+/** A Playground or question state, and how much of its interface is shown. It has at most one of the two states. */
 export interface Stage {
   playground?: PlaygroundDocument;
   /** A question link. */
@@ -158,6 +159,12 @@ export interface Step extends Stage {
   prediction?: Prediction;
   challenge?: Challenge;
   exercise?: Exercise;
+  /** Asks for a written reason, once the step's prediction or task is done. */
+  explain?: string;
+  /** It is done together in class, where guesses are meant to fail, so no total counts it. */
+  inClass?: boolean;
+  /** The time that the teacher's notes plan for it. */
+  minutes?: number;
 }
 
 /** All text is plain text. */
@@ -199,6 +206,14 @@ export function toStudentCopy({ notes: _notes, steps, ...lesson }: Lesson): Less
 }
 
 export const stepIdOf = ({ id }: Pick<Step, 'id'>, index: number): string => id ?? String(index);
+
+/** Whether a step has only words, and shows no system. */
+export const isTextOnly = ({ playground, question, overview, mystery }: Step): boolean =>
+  (playground ?? question ?? overview ?? mystery) === undefined;
+
+/** In a lesson that is partly done in class, the other steps are its homework. */
+export const isHomework = (step: Step, { steps }: Lesson): boolean =>
+  !step.inClass && steps.some(({ inClass }) => inClass);
 
 export const notesLabel = ({ tour }: Lesson): string => (tour ? 'Speaker’s notes' : 'Teacher’s notes');
 

@@ -218,9 +218,11 @@ function checkMystery(step: WrittenStep): void {
 
 /** Throws if a step has what a tour leaves out. */
 export function checkTourStep(step: WrittenStep): void {
-  for (const field of ['prediction', 'challenge', 'exercise', 'question', 'mystery'] as const)
+  for (const field of ['prediction', 'challenge', 'exercise', 'question', 'mystery', 'explain'] as const)
     if (step[field] !== undefined)
       throw new RangeError(`${field}: found in a tour; expected only text, an action and what it shows`);
+  if (!(step.playground ?? step.overview))
+    throw new RangeError('playground, overview: expected one of the two in a tour');
 }
 
 export function readStepFields(json: unknown): WrittenStep {
@@ -248,10 +250,16 @@ export function readStepFields(json: unknown): WrittenStep {
     prediction: object,
     challenge: object,
     exercise: object,
+    explain: optional(title),
+    inClass: flag,
+    minutes: optional(positive),
   });
   const subjects = [step.playground, step.question, step.overview, step.mystery];
-  if (subjects.filter((shown) => shown !== undefined).length !== 1)
-    throw new RangeError('playground, question, overview, mystery: expected exactly one of the four');
+  const subjectCount = subjects.filter((shown) => shown !== undefined).length;
+  if (subjectCount > 1 || (subjectCount === 0 && (!step.text || (step.challenge ?? step.exercise))))
+    throw new RangeError(
+      'playground, question, overview, mystery: expected exactly one of the four, or a text without a task',
+    );
   if (step.mystery) checkMystery(step);
   if (step.overview) readObject(step.overview, 'overview', overviewRules);
   if (step.overview && (step.prediction ?? step.challenge ?? step.exercise))

@@ -6,12 +6,13 @@ import { isResultMeasured } from '../store/verdict.ts';
 import { hasStage } from '../../../document/presentation.ts';
 import { stageLink } from '../../share/store/links.ts';
 import { navigate } from '../../common/store/route.ts';
+import { Checkbox } from '../../share/Checkbox.tsx';
 import { StageOptions } from '../../share/StageOptions.tsx';
 import { useCatalog } from '../../share/useCatalog.ts';
 import { ActionEditor, OverviewSize } from './ActionEditor.tsx';
 import { ChallengeEditor } from './ChallengeEditor.tsx';
 import { ExerciseEditor } from './ExerciseEditor.tsx';
-import { LineField, TextField } from './fields.tsx';
+import { LineField, NumberField, TextField } from './fields.tsx';
 import { PredictionEditor } from './PredictionEditor.tsx';
 import { TourStepFields } from './TourFields.tsx';
 
@@ -58,7 +59,7 @@ export function StepEditor({ step, isTour, onChange, children }: StepEditorProps
           onChange={(agents) => update({ overview: { agents } })}
         />
       )}
-      {!overview && !mystery && (
+      {(playground ?? step.question) !== undefined && (
         <>
           <StageOptions stage={step} time={playground?.view.time} onChange={update} />
           <p className="muted">
@@ -121,7 +122,29 @@ export function StepEditor({ step, isTour, onChange, children }: StepEditorProps
         )}
       </div>
       {(isTour || hasTourFields) && <TourStepFields step={step} onChange={update} />}
+      {(!isTour || step.explain) && (
+        <TextField
+          label="Ask for a written reason"
+          rows={1}
+          value={step.explain}
+          onChange={(explain) => update({ explain: explain || undefined })}
+        />
+      )}
       <TextField label="Teacher’s notes" value={step.notes} onChange={(notes) => update({ notes })} />
+      {!isTour && (
+        <Checkbox
+          label="Done in class, without marks"
+          checked={step.inClass === true}
+          onChange={(inClass) => update({ inClass: inClass || undefined, minutes: undefined })}
+        />
+      )}
+      {(step.inClass ?? step.minutes) !== undefined && (
+        <NumberField
+          label="Length (minutes)"
+          value={step.minutes}
+          onChange={(minutes) => update({ minutes })}
+        />
+      )}
     </div>
   );
 }

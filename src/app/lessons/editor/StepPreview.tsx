@@ -1,5 +1,11 @@
 import { type ReactNode, useState } from 'react';
-import { type Challenge, hasBound, type Solution, type Step } from '../../../teaching/lessons/lesson.ts';
+import {
+  type Challenge,
+  hasBound,
+  isTextOnly,
+  type Solution,
+  type Step,
+} from '../../../teaching/lessons/lesson.ts';
 import { ErrorBoundary } from '../../common/ErrorBoundary.tsx';
 import { PlaygroundController } from '../../playground/store/controller.ts';
 import { MeasuredContext } from '../../views/sweep/measuredSignal.ts';
@@ -9,7 +15,9 @@ import type { ShownCase } from '../mystery/useShownCase.ts';
 import { OverviewStep } from '../OverviewStep.tsx';
 import { PlaygroundStep } from '../PlaygroundStep.tsx';
 import { QuestionStep } from '../QuestionStep.tsx';
+import { ReasonBox } from '../ReasonBox.tsx';
 import { StepText } from '../StepText.tsx';
+import { TextStep } from '../TextStep.tsx';
 import { type CheckedAttempt, readAttempts, withAttempt } from '../store/attempts.ts';
 import { drawSeed } from '../store/cases.ts';
 import { toSolution } from '../store/changes.ts';
@@ -53,6 +61,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
   const [answer, setAnswer] = useState<Answer>({});
   const [attempts, setAttempts] = useState<readonly CheckedAttempt[]>([]);
   const [solution, setSolution] = useState<Solution>();
+  const [reason, setReason] = useState<string>();
   const previewCase = usePreviewCase();
   const verdict = useVerdict(controller, step, PREVIEW_ID);
   const isConcealed = prediction !== undefined && answer.answer === undefined;
@@ -78,7 +87,12 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
         onAnswer={choose}
         onSkip={verdict.skip}
       />
-      {!isConcealed && !isWaiting && <ActionPanel step={step} state={action} />}
+      {!isConcealed && !isWaiting && (
+        <>
+          <ActionPanel step={step} state={action} />
+          <ReasonBox step={step} work={{ reason, isSolved: solution !== undefined }} onChange={setReason} />
+        </>
+      )}
     </>
   );
   return (
@@ -107,6 +121,7 @@ export function StepPreview({ step, onChange }: StepPreviewProps): ReactNode {
       <div className="lesson-body" data-concealed={isConcealed} data-waiting={isWaiting}>
         <ErrorBoundary name="This step">
           <MeasuredContext value={verdict.onMeasured}>
+            {isTextOnly(step) && <TextStep>{text}</TextStep>}
             {step.overview && <OverviewStep settings={action.overview}>{text}</OverviewStep>}
             {step.mystery && (
               <MysteryStep controller={controller} shown={{ ...previewCase, mystery: step.mystery }}>

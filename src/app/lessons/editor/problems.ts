@@ -18,6 +18,7 @@ const NOT_NEGATIVE = 'Enter 0 or more.';
 const fields: Record<string, [label: string, advice: string] | undefined> = {
   title: ['Step title', EMPTY],
   minutes: ['Length', ABOVE_ZERO],
+  explain: ['Ask for a written reason', `Write 1 to ${MAX_TITLE_LENGTH} characters.`],
   'links.N.label': ['Link N', EMPTY],
   'links.N.url': ['Link N: address', ADDRESS],
   'prediction.prompt': ['Question', EMPTY],

@@ -124,6 +124,12 @@ export function ResultsPage(): ReactNode {
     if (files.length > 0 && gradedWith !== drafts) addResultFiles([]).catch(showError);
   }, [files, gradedWith, drafts]);
   usePageTitle('Results');
+  const steps = [...(lesson?.steps.entries() ?? [])];
+  const taught = steps.filter(([, { inClass }]) => inClass);
+  const showSteps = (shown: typeof steps): ReactNode =>
+    shown.map(([index, step]) => (
+      <StepResults key={index} {...{ step, index, students, verifications, showsNames }} />
+    ));
   return (
     <div className="lesson-page">
       {lesson && <HeaderAction label="Present" onSelect={startPresenting} />}
@@ -161,9 +167,7 @@ export function ResultsPage(): ReactNode {
         ))}
       {showsNames && <Verifying />}
       <div className="results-steps">
-        {lesson?.steps.map((step, index) => (
-          <StepResults key={index} {...{ step, index, students, verifications, showsNames }} />
-        ))}
+        {showSteps(steps.filter(([, { inClass }]) => !inClass))}
         {lesson && <MysteryResults {...{ lesson, students }} />}
       </div>
       {lesson && showsNames && (
@@ -174,6 +178,12 @@ export function ResultsPage(): ReactNode {
             step allows. Everything else is as the files state it. Files can be edited or copied, so this is
             not an exam tool. A step marked “Earlier version” is left out of that student’s total.
           </p>
+        </>
+      )}
+      {taught.length > 0 && (
+        <>
+          <h2>Guesses in class, which earn no marks</h2>
+          <div className="results-steps">{showSteps(taught)}</div>
         </>
       )}
     </div>

@@ -1,4 +1,5 @@
 /** What a class did in one step. */
+import { sort } from 'd3';
 import { Check } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { letterOf, type Prediction, type Step } from '../../../teaching/lessons/lesson.ts';
@@ -59,10 +60,38 @@ function describeTask({ index, students, verifications }: StepResultsProps): str
   return sentences.join(' ');
 }
 
+/** What the students wrote. Without names they are in alphabetical order, since the roster's order would tell whose. */
+function Reasons({ step, index, students, showsNames }: StepResultsProps): ReactNode {
+  const written = students.flatMap(({ result: { name }, marks }) => {
+    const { reason } = marks[index].work;
+    return reason ? { name, reason } : [];
+  });
+  const listed = showsNames ? written : sort(written, ({ reason }) => reason);
+  return (
+    <>
+      <p>{step.explain}</p>
+      {listed.length > 0 && (
+        // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
+        <ul className="results-reasons" aria-label="Reasons" tabIndex={0}>
+          {listed.map(({ name, reason }, row) => (
+            <li key={row} className="lesson-text">
+              {showsNames && <bdi className="muted">{name}: </bdi>}
+              <bdi>{reason}</bdi>
+            </li>
+          ))}
+        </ul>
+      )}
+      {listed.length < students.length && (
+        <p className="muted">{formatCount(students.length - listed.length, 'student')} wrote nothing.</p>
+      )}
+    </>
+  );
+}
+
 export function StepResults(props: StepResultsProps): ReactNode {
   const { step, index, students, verifications, showsNames } = props;
   const { title, prediction, challenge } = step;
-  if (!prediction && !hasTask(step)) return null;
+  if (!prediction && !hasTask(step) && !step.explain) return null;
   const attempts = challenge
     ? students.flatMap(({ marks }) => listCredibleAttempts(challenge, marks[index], verifications))
     : [];
@@ -81,6 +110,7 @@ export function StepResults(props: StepResultsProps): ReactNode {
           <AttemptPlot goals={challenge.goals} attempts={attempts} isClass />
         </div>
       )}
+      {step.explain && <Reasons {...props} />}
       {showsNames &&
         students.map(({ result, marks }, row) => {
           const { program } = marks[index].work;

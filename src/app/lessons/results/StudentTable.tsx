@@ -58,11 +58,11 @@ interface StudentTableProps {
 
 /** The teacher's table of results: a row per student, with their scores and a column for each graded step. */
 export function StudentTable({ lesson, students, verifications }: StudentTableProps): ReactNode {
-  const graded = [...lesson.steps.entries()].filter(([, step]) => isGraded(step));
-  const hasPredictions = lesson.steps.some(({ prediction }) => prediction);
-  const hasMysteries = lesson.steps.some(({ mystery }) => mystery);
+  const graded = [...lesson.steps.entries()].filter(([, step]) => isGraded(step) && !step.inClass);
+  const hasPredictions = graded.some(([, { prediction }]) => prediction);
+  const hasMysteries = graded.some(([, { mystery }]) => mystery);
   const hasIds = students.some(({ result }) => result.studentId);
-  const hasTasks = lesson.steps.some(hasTask);
+  const hasTasks = graded.some(([, step]) => hasTask(step));
   return (
     // oxlint-disable-next-line jsx-a11y/no-noninteractive-tabindex -- the keyboard must be able to scroll it
     <section className="results-table" aria-label="Students" tabIndex={0}>

@@ -40,6 +40,8 @@ export interface StepWork extends Answer {
   program?: Choice;
   /** By the id of the step's mystery, also of any that it has in other versions of the lesson. */
   cases?: Readonly<Record<string, CaseWork | undefined>>;
+  /** What the reader wrote under the step's `explain`. Never blank, since older copies of the app refuse the field. */
+  reason?: string;
   /** Whether the hint was opened before solving. */
   sawHint?: boolean;
   /** When Show a solution was first pressed. */

@@ -6,15 +6,20 @@ import { findAnswer } from './options.ts';
 import type { Progress } from './progress.ts';
 import { workOf } from './work.ts';
 
+const countGuesses = (verdicts: readonly boolean[]): string =>
+  `You guessed ${verdicts.filter(Boolean).length} of ${verdicts.length} right.`;
+
 /** How the reader did. Only first answers count, and a prediction that was revealed without a choice is not wrong. */
 export function describeScore(lesson: Lesson, progress: Progress): string {
   const work = workOf(lesson, progress).steps;
-  const verdicts = lesson.steps.flatMap(({ prediction }, index) => {
+  const answered = lesson.steps.flatMap(({ prediction, inClass }, index) => {
     const answer = prediction && findAnswer(work[index], prediction);
     return answer !== undefined && prediction?.options[answer] !== undefined
-      ? answer === prediction.answer
+      ? { inClass, isCorrect: answer === prediction.answer }
       : [];
   });
+  const guesses = answered.filter(({ inClass }) => inClass).map(({ isCorrect }) => isCorrect);
+  const verdicts = answered.filter(({ inClass }) => !inClass).map(({ isCorrect }) => isCorrect);
   const tasks = lesson.steps.flatMap((step, index) => (hasTask(step) ? work[index] : []));
   const cases = lesson.steps
     .flatMap(({ mystery }, index) => (mystery ? markCase(mystery, work[index].cases?.[mystery]) : []))
@@ -23,6 +28,7 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
   const correct = verdicts.filter(Boolean).length;
   const solved = tasks.filter(({ isSolved }) => isSolved).length;
   const sentences: string[] = [];
+  if (guesses.length > 0) sentences.push(`${countGuesses(guesses)} Guesses in class earn no marks.`);
   if (verdicts.length > 0) sentences.push(`You predicted ${correct} of ${verdicts.length} correctly.`);
   if (cases.length > 0)
     sentences.push(`You found ${found} of ${formatCount(cases.length, 'cause')} at the first try.`);
@@ -30,11 +36,13 @@ export function describeScore(lesson: Lesson, progress: Progress): string {
   return sentences.join(' ');
 }
 
-/** The indices of the steps with a prediction or a mystery to answer, or a task to solve. */
+/** The indices of the steps that count and still lack an answer, a solution or a reason. */
 export function listOpenSteps(lesson: Lesson, progress: Progress): number[] {
   const work = workOf(lesson, progress).steps;
   return lesson.steps.flatMap((step, index) => {
-    const { answer, isSolved, cases } = work[index];
+    const { answer, isSolved, cases, reason } = work[index];
+    if (step.inClass) return [];
+    if (step.explain && !reason) return index;
     if (step.mystery) return cases?.[step.mystery]?.first ? [] : index;
     return (step.prediction && answer === undefined) || (hasTask(step) && !isSolved) ? index : [];
   });
@@ -47,7 +55,5 @@ export function describeGuesses({ steps }: Lesson, answers: Progress['answers'])
     const choice = answers[stepIdOf(step, index)];
     return choice === undefined || rightGuess === undefined ? [] : guesses?.[choice] === rightGuess;
   });
-  return verdicts.length > 0
-    ? `You guessed ${verdicts.filter(Boolean).length} of ${verdicts.length} right.`
-    : '';
+  return verdicts.length > 0 ? countGuesses(verdicts) : '';
 }

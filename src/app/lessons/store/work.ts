@@ -25,13 +25,14 @@ export type WorkEvent =
   | { kind: 'passed'; program?: Choice }
   | { kind: 'investigated'; mystery: string; work: CaseWork }
   | { kind: 'practised'; mystery: string; seed: number }
+  | { kind: 'explained'; reason: string }
   | { kind: 'sawHint' }
   | { kind: 'sawSolution' };
 
 export const isWork = (json: unknown): json is Work =>
   isObject(json) && Array.isArray(json.steps) && Number.isInteger(json.restarts);
 
-/** How many steps the reader has answered, tried or taken help with. */
+/** How many steps the reader has answered, tried, explained or taken help with. */
 export function countWork({ work, answers, solved }: Progress): number {
   const isBegun = ({
     answer,
@@ -41,11 +42,12 @@ export function countWork({ work, answers, solved }: Progress): number {
     isSolved,
     sawHint,
     sawSolution,
+    reason,
     cases = {},
   }: StepWork): boolean =>
     answer !== undefined ||
     Object.values(cases).some((one) => one?.first) ||
-    [otherAnswers, attempts?.length, program, isSolved, sawHint, sawSolution].some(Boolean);
+    [otherAnswers, attempts?.length, program, isSolved, sawHint, sawSolution, reason].some(Boolean);
   const shown = Object.keys({ ...answers, ...solved }).length;
   return Math.max(shown, isWork(work) ? work.steps.filter(isObject).filter(isBegun).length : 0);
 }
@@ -123,6 +125,8 @@ function afterEvent(step: StepWork, shown: Step, event: WorkEvent): StepWork {
       const { seed, first } = step.cases?.[event.mystery] ?? {};
       return seed !== event.seed || first ? step : { ...step, cases: { ...step.cases, [event.mystery]: {} } };
     }
+    case 'explained':
+      return { ...step, reason: event.reason.trim() === '' ? undefined : event.reason };
     case 'sawHint':
       return step.isSolved ? step : { ...step, sawHint: true };
     case 'sawSolution':

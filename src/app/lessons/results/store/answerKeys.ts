@@ -68,7 +68,7 @@ const describeMarks = ({ students }: Roster): string =>
   JSON.stringify(
     students.map(({ marks }) =>
       marks
-        .filter(({ prediction, mystery, task }) => prediction ?? mystery ?? task)
+        .filter(({ inClass, prediction, mystery, task }) => !inClass && (prediction ?? mystery ?? task))
         .map(({ work, prediction, mystery, task }) =>
           JSON.stringify([work.id, prediction?.isCorrect, mystery?.isCorrect, task?.solutionKey]),
         )

@@ -74,7 +74,8 @@ export interface Score {
 }
 
 export function scoreOf({ marks }: Student, verifications: Verifications): Score {
-  const count = (test: (mark: Mark) => unknown): number => marks.filter(test).length;
+  const count = (test: (mark: Mark) => unknown): number =>
+    marks.filter((mark) => !mark.inClass && test(mark)).length;
   const isUnaided = ({ sawHint, sawSolution }: StepWork): boolean =>
     !sawHint && sawSolution !== 'before solving';
   return {
@@ -107,7 +108,9 @@ type Column = [header: string, read: (student: Student) => CsvCell];
 
 function stepColumns(step: Step, at: number, verifications: Verifications): Column[] {
   const columns: [string, (mark: Mark) => CsvCell][] = [];
-  if (step.prediction)
+  // A column of marks for a guess in class would end up in a platform's gradebook.
+  if (step.prediction && step.inClass) columns.push(['guess', describeAnswer]);
+  else if (step.prediction)
     columns.push(
       ['answer', describeAnswer],
       ['correct', ({ prediction }) => prediction && Number(prediction.isCorrect)],
@@ -125,6 +128,7 @@ function stepColumns(step: Step, at: number, verifications: Verifications): Colu
       ['saw the solution', ({ work }) => work.sawSolution],
     );
   if (step.challenge) columns.push(['attempts', ({ work }) => countAttempts(work)]);
+  if (step.explain) columns.push(['reason', ({ work }) => work.reason]);
   return columns.map(([header, read]) => [`Step ${at + 1} ${header}`, ({ marks }) => read(marks[at])]);
 }
 
@@ -135,7 +139,8 @@ export function toGradebook(
   verifications: Verifications,
 ): CsvCell[][] {
   const score = (part: keyof Score) => (student: Student) => scoreOf(student, verifications)[part];
-  const mysteryCount = steps.filter(({ mystery }) => mystery).length;
+  const counted = steps.filter(({ inClass }) => !inClass);
+  const mysteryCount = counted.filter(({ mystery }) => mystery).length;
   const mysteryColumns: Column[] = [
     [`Causes found (of ${mysteryCount})`, score('found')],
     ['Mysteries that count', score('mysteries')],
@@ -144,8 +149,8 @@ export function toGradebook(
   const columns: Column[] = [
     ['Name', ({ result }) => result.name],
     ...(students.some(({ result }) => result.studentId) ? [idColumn] : []),
-    [`Correct predictions (of ${steps.filter(({ prediction }) => prediction).length})`, score('correct')],
-    [`Solved unaided (of ${steps.filter(hasTask).length})`, score('solved')],
+    [`Correct predictions (of ${counted.filter(({ prediction }) => prediction).length})`, score('correct')],
+    [`Solved unaided (of ${counted.filter(hasTask).length})`, score('solved')],
     ...(mysteryCount > 0 ? mysteryColumns : []),
     ['Times started over', ({ result }) => result.restarts],
     ...steps.flatMap((step, index) => stepColumns(step, index, verifications)),

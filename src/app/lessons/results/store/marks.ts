@@ -12,6 +12,8 @@ import { listAnswers } from '../../store/work.ts';
 /** A part is absent if the student's version of the lesson lacked it, or is not known. It then counts for nothing. */
 export interface Mark {
   work: StepWork;
+  /** The step was done in class, so no total counts it. */
+  inClass?: boolean;
   prediction?: {
     answer?: number;
     isCorrect: boolean;
@@ -81,6 +83,7 @@ export function createMarker(
       const ownCase = mystery && work.cases?.[mystery];
       return {
         work,
+        inClass: present.step.inClass,
         mystery: mystery && ownCase && markCase(mystery, ownCase),
         prediction: present.question === undefined ? undefined : markPrediction(present, work),
         task: present.task === undefined ? undefined : markTask(present.step, work, result),
