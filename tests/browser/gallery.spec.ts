@@ -51,7 +51,7 @@ test('the Examples page keeps the run, and opens an example, which leads to its 
 
   const onward = page.getByRole('navigation', { name: 'Continue' });
   await onward.getByRole('link', { name: 'Take the lesson' }).click();
-  await expect(page).toHaveURL(/#lessons\/consensus/);
+  await expect(page).toHaveURL(/#lessons\/class-3/);
   await page.goBack();
   // The chapter's last card leads to the next chapter's first.
   await onward.getByRole('link', { name: 'Next example' }).click();

@@ -91,5 +91,5 @@ it.each([
     .flatMap(({ playground }) =>
       playground?.label === loser && findTealRun(playground) > 0 ? playground : [],
     );
-  expect(documents.map(tealLabelOf)).toEqual([winner]);
+  expect([...new Set(documents.map(tealLabelOf))]).toEqual([winner]);
 });

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { exampleEntries, findNextExample } from '../../teaching/gallery/chapters.ts';
+import { classFor } from '../../teaching/lessons/course.ts';
 import { lessonLink } from '../../teaching/lessons/links.ts';
 import { MainMenuItems } from '../common/HeaderActions.tsx';
 import { MenuItem } from '../common/MenuItems.tsx';
@@ -11,7 +12,7 @@ export function WayOn({ example, isInMenu }: { example: string; isInMenu?: boole
   const index = exampleEntries.findIndex(({ id }) => id === example);
   if (index < 0) return null;
   const next = findNextExample(example);
-  const lesson = lessonLink(exampleEntries[index].listing.lesson);
+  const lesson = lessonLink(classFor(exampleEntries[index].listing.lesson));
   if (isInMenu)
     return (
       <MainMenuItems>

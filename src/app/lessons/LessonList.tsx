@@ -1,69 +1,41 @@
-import { sort } from 'd3';
-import { Check, Trash2 } from 'lucide-react';
+import { Trash2 } from 'lucide-react';
 import { type ReactNode, useRef, useState } from 'react';
 import { useStore } from 'zustand';
-import { describeLesson } from '../../teaching/gallery/chapters.ts';
-import { type BuiltInLesson, notesLabel } from '../../teaching/lessons/lesson.ts';
-import { listedLessons } from '../../teaching/lessons/library/index.ts';
-import { editorLink, lessonLink, RESULTS_ID, TOUR_ID } from '../../teaching/lessons/links.ts';
+import { builtInLessons } from '../../teaching/lessons/library/index.ts';
+import { editorLink, lessonLink, RESULTS_ID } from '../../teaching/lessons/links.ts';
 import { errorText } from '../../engine/contract/values.ts';
 import { createDraft, emptyLesson, lessonWork, listDrafts, titleOfDraft } from './store/drafts.ts';
 import { packLessonFile } from './store/openLesson.ts';
-import { findPlace } from './store/progress.ts';
+import { noProgress, type Progress } from './store/progress.ts';
 import { currentProgress, progressWork } from './store/storedProgress.ts';
-import { useProgress } from './useLearner.ts';
+import { Course, CourseButton, isOnLessonsPage } from './Course.tsx';
 import { openOwnFiles } from '../common/store/handover.ts';
 import { navigate } from '../common/store/route.ts';
 import { formatCount } from '../common/format.ts';
-import { Thumbnail } from '../gallery/Thumbnail.tsx';
 import { usePageTitle } from '../common/usePageTitle.ts';
 
-function isUnderWay({ id, lesson }: BuiltInLesson): boolean {
-  const step = findPlace(lesson, currentProgress(id));
-  return step > 0 && step < lesson.steps.length;
-}
-
-function LessonCard({ id, lesson }: BuiltInLesson): ReactNode {
-  const { title, goal, minutes, steps } = lesson;
-  const step = findPlace(lesson, useProgress(id));
-  const isFinished = step >= steps.length;
-  const { chapter, picture } = describeLesson(id);
-  const progress =
-    step > 0 ? `Continue at step ${step + 1}` : `${minutes} min · ${formatCount(steps.length, 'step')}`;
-  return (
-    <li className="lesson-card">
-      <Thumbnail example={picture} />
-      <small className="muted">{lesson.tour ? 'Start here' : chapter}</small>
-      <h2>
-        <a href={`#${lessonLink(id, isFinished ? 1 : undefined)}`}>{title}</a>
-      </h2>
-      <p>{goal}</p>
-      <p className="lesson-card-footer muted">
-        {isFinished ? (
-          <span className="lesson-success">
-            <Check /> Finished
-          </span>
-        ) : (
-          progress
-        )}
-        <a href={`#${lessonLink(id, 'notes')}`} aria-label={`${notesLabel(lesson)}: ${title}`}>
-          {notesLabel(lesson)}
-        </a>
-      </p>
-    </li>
+function listBegun(
+  stored: ReadonlyMap<string, Progress>,
+): { id: string; progressKey: string; title: string }[] {
+  const opened = [...stored.values()].flatMap((progress) =>
+    progress.opened && currentProgress(progress.opened.progressKey) === progress
+      ? { ...progress.opened, title: progress.opened.identity.title }
+      : [],
   );
+  // Progress from before lessons had ids does not say what opened it.
+  const earlier = builtInLessons
+    .filter(({ id }) => currentProgress(id) !== noProgress && !currentProgress(id).opened)
+    .map(({ id, lesson }) => ({ id, progressKey: id, title: lesson.title }));
+  return [...opened, ...earlier];
 }
 
 /** The user's drafts, and the lessons that they have begun. */
 function OwnLessons(): ReactNode {
   const drafts = listDrafts(useStore(lessonWork.store));
-  const begun = [...useStore(progressWork.store).values()].flatMap((progress) => {
-    const { opened } = progress;
-    const isListed = opened && currentProgress(opened.progressKey) === progress;
-    const isPreview = drafts.some(([, { lesson }]) => lesson.id === opened?.progressKey);
-    const isBuiltIn = listedLessons.some(({ id }) => id === opened?.progressKey);
-    return isListed && !isPreview && !isBuiltIn ? opened : [];
-  });
+  const begun = listBegun(useStore(progressWork.store)).filter(
+    ({ progressKey }) =>
+      !isOnLessonsPage(progressKey) && !drafts.some(([, { lesson }]) => lesson.id === progressKey),
+  );
   if (drafts.length + begun.length === 0) return null;
   return (
     <ul className="lesson-cards" aria-label="Your lessons">
@@ -85,10 +57,10 @@ function OwnLessons(): ReactNode {
           </p>
         </li>
       ))}
-      {begun.map(({ id, progressKey, identity }) => (
+      {begun.map(({ id, progressKey, title }) => (
         <li key={progressKey} className="lesson-card">
           <h2>
-            <a href={`#${lessonLink(id)}`}>{identity.title}</a>
+            <a href={`#${lessonLink(id)}`}>{title}</a>
           </h2>
           <p className="lesson-card-footer muted">Begun in this browser</p>
         </li>
@@ -97,7 +69,7 @@ function OwnLessons(): ReactNode {
   );
 }
 
-/** The Lessons section's front page: the user's own lessons, then the built-in ones. `problem` is shown as an error. */
+/** The Lessons section's front page: the user's own lessons, then the course. `problem` is shown as an error. */
 export function LessonList({ problem }: { problem?: string }): ReactNode {
   const [error, setError] = useState(problem);
   const fileInput = useRef<HTMLInputElement>(null);
@@ -113,17 +85,15 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
     if (fileInput.current) fileInput.current.value = '';
   }
   return (
-    <div className="lesson-page">
+    <div className="lesson-page lesson-list">
       <div className="lesson-page-heading">
         <div>
           <h1>Lessons</h1>
           <p className="muted">
-            Predict what a system will do, watch it run, then solve a challenge that the simulation checks.
+            A course of six 50-minute classes, to teach or to take alone. Each tests one claim about scaling.
           </p>
         </div>
-        <a className="button primary" href={`#${lessonLink(TOUR_ID)}`}>
-          Take the tour
-        </a>
+        <CourseButton />
         <a className="button" href={`#${lessonLink(RESULTS_ID)}`}>
           Class results
         </a>
@@ -145,11 +115,7 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
         </p>
       )}
       <OwnLessons />
-      <ol className="lesson-cards" aria-label="Lessons">
-        {sort(listedLessons, (entry) => !isUnderWay(entry)).map((entry) => (
-          <LessonCard key={entry.id} {...entry} />
-        ))}
-      </ol>
+      <Course />
     </div>
   );
 }

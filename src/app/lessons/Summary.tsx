@@ -1,5 +1,7 @@
 import type { ReactNode } from 'react';
-import { listedLessons } from '../../teaching/lessons/library/index.ts';
+import { courseOrder, electives, lessonsCoveredBy } from '../../teaching/lessons/course.ts';
+import { findLessons } from '../../teaching/lessons/library/index.ts';
+import type { BuiltInLesson } from '../../teaching/lessons/lesson.ts';
 import { builtInStudentId, isStudentId, lessonLink, originalId } from '../../teaching/lessons/links.ts';
 import { listLessonExamples } from '../../teaching/gallery/chapters.ts';
 import { EntryLinks } from '../gallery/EntryLinks.tsx';
@@ -11,11 +13,21 @@ import { describeScore, listOpenSteps } from './store/score.ts';
 import type { OpenedLesson } from './store/storedProgress.ts';
 import type { Learner } from './useLearner.ts';
 
+/** The lesson that follows in the course, or among the electives. */
+function findNextLesson(id: string): BuiltInLesson | undefined {
+  const order = [courseOrder, electives].find((ids) => ids.includes(id)) ?? [];
+  return findLessons(order).at(order.indexOf(id) + 1);
+}
+
 /** The last page of a lesson. */
 export function Summary({ opened, learner }: { opened: OpenedLesson; learner: Learner }): ReactNode {
   const { id, progressKey, lesson } = opened;
-  const position = listedLessons.findIndex((entry) => entry.id === originalId(id));
-  const next = position >= 0 ? listedLessons.at(position + 1) : undefined;
+  const ownId = originalId(id);
+  const next = findNextLesson(ownId);
+  const covered = findLessons(lessonsCoveredBy(ownId));
+  // A student's copy leads only to other such copies.
+  const linkTo = (other: string): string =>
+    `#${lessonLink(isStudentId(id) ? builtInStudentId(other) : other, 1)}`;
   const openSteps = listOpenSteps(lesson, learner.progress);
   return (
     <div className="lesson-page lesson-document lesson-summary">
@@ -34,10 +46,7 @@ export function Summary({ opened, learner }: { opened: OpenedLesson; learner: Le
       )}
       <div className="share-row">
         {next && (
-          <a
-            className="button primary"
-            href={`#${lessonLink(isStudentId(id) ? builtInStudentId(next.id) : next.id, 1)}`}
-          >
+          <a className="button primary" href={linkTo(next.id)}>
             Next: {next.lesson.title}
           </a>
         )}
@@ -50,7 +59,17 @@ export function Summary({ opened, learner }: { opened: OpenedLesson; learner: Le
         <EarlierLearners progressKey={progressKey} learner={learner} />
       </div>
       <HandIn opened={opened} learner={learner} />
-      <EntryLinks label="Examples of this lesson" entries={listLessonExamples(originalId(id))} />
+      {covered.length > 0 && (
+        <p className="lesson-links">
+          <strong>More on this:</strong>
+          {covered.map((other) => (
+            <a key={other.id} href={linkTo(other.id)}>
+              {other.lesson.title}
+            </a>
+          ))}
+        </p>
+      )}
+      <EntryLinks label="Examples of this lesson" entries={listLessonExamples(ownId)} />
       <Sources sources={lesson.sources} />
     </div>
   );

@@ -58,8 +58,9 @@ function Overview({ initial }: { initial: OverviewSettings }): ReactNode {
           </button>
           <a href={`#${DESIGN_LINK}`}>Design a team</a>
           <a href={`#${extras.workbench.link}`}>Ask about your own system</a>
-          <a href={`#${lessonLink(TOUR_ID)}`}>
-            Take the tour <ArrowRight />
+          <a href={`#${lessonLink(TOUR_ID)}`}>Take the tour</a>
+          <a href="#lessons">
+            Take the course <ArrowRight />
           </a>
         </div>
       </Systems>

@@ -19,7 +19,7 @@ interface Entry {
   label: string;
   hash: string;
   isCurrent: boolean;
-  /** A phone has room for one link. The others are in the main menu. */
+  /** A phone has room for two links. The others are in the main menu. */
   staysOnPhone?: boolean;
 }
 
@@ -31,7 +31,7 @@ function useEntries(current: SectionId): Entry[] {
     label,
     hash: id === 'playground' ? playground : home,
     isCurrent: id === marked,
-    staysOnPhone: id === 'build' || undefined,
+    staysOnPhone: id === 'build' || id === 'lessons' || undefined,
   }));
 }
 

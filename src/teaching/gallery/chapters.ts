@@ -3,7 +3,6 @@ import { entranceOf } from '../../document/links/exampleLink.ts';
 import { DESIGN_LINK, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import { type ChapterId, chapterIds, type Example } from '../../content/examples/example.ts';
 import { examples } from '../../content/examples/index.ts';
-import { TOUR_ID } from '../lessons/links.ts';
 
 const headings: Record<ChapterId, Pick<Chapter, 'title' | 'finding' | 'wayOn'>> = {
   teams: {
@@ -110,23 +109,3 @@ export const chapterOf = ({ listing }: Pick<Entry, 'listing'>): Chapter | undefi
 /** The examples that a built-in lesson teaches. */
 export const listLessonExamples = (lesson: string): Entry[] =>
   exampleEntries.filter(({ listing }) => listing.lesson === lesson);
-
-/** For lessons whose first example does not stand for them, or that have none. */
-const lessonPictures: Readonly<Record<string, string>> = {
-  'find-the-cause': 'majority-vote',
-  scaling: 'how-far',
-  programming: 'scale-free-gossip',
-  tour: 'large-gossip',
-  [TOUR_ID]: 'commons',
-};
-
-/** The id of the example that illustrates a built-in lesson, and the title of that example's chapter. */
-export function describeLesson(lesson: string): { picture: string; chapter?: string } {
-  const own = listLessonExamples(lesson);
-  const pictured =
-    entries.find(({ id }) => id === lessonPictures[lesson]) ??
-    own.find(({ listing }) => listing.card) ??
-    own.at(0) ??
-    entries[0];
-  return { picture: pictured.id, chapter: lesson === TOUR_ID ? undefined : chapterOf(pictured)?.title };
-}

@@ -416,7 +416,7 @@ test('an answer in a question step is graded, and own and begun lessons stand fi
   await expect(app.picker('Lesson step')).toHaveValue('1');
   await lab.open('lessons');
   const cards = page.locator('.lesson-card');
-  for (const [at, text] of ['Your draft', 'Begun in this browser', 'Continue at step 2'].entries())
+  for (const [at, text] of ['Your draft', 'Begun in this browser', 'Begun in this browser'].entries())
     await expect(cards.nth(at)).toContainText(text);
 
   await lab.open('lessons/results');

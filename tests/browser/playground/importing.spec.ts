@@ -98,6 +98,6 @@ test.describe('on a first visit', () => {
     await expect(playground.view.getByRole('img', { name: /150 agents/ })).toBeVisible();
     await page.getByRole('link', { name: 'Lessons', exact: true }).click();
     await expect(page.getByRole('list', { name: 'Your lessons' })).toContainText('Spreading news');
-    await expect(page.getByText('Continue at step 3')).toBeVisible();
+    await expect(page.getByText('Begun in this browser')).toBeVisible();
   });
 });

@@ -145,7 +145,6 @@ test('a phone shows the picture, its curves and a slider, with the rest behind M
   await expect(playground.picker('Speed')).toBeInViewport(whole);
   expect(await lab.overflow()).toBe(0);
   expect(await findings(page)).toEqual([]);
-  await playground.click('Main menu');
   await page.getByRole('link', { name: 'Lessons' }).click();
   await expect(playground.title).toHaveText('Lessons');
 });

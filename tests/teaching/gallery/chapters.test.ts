@@ -1,13 +1,9 @@
 import { expect, it } from 'vitest';
 import { examples } from '../../../src/content/examples/index.ts';
-import {
-  chapters,
-  describeLesson,
-  entries,
-  listLessonExamples,
-} from '../../../src/teaching/gallery/chapters.ts';
+import { chapters, entries, listLessonExamples } from '../../../src/teaching/gallery/chapters.ts';
 import { createSearch } from '../../../src/teaching/gallery/ranking.ts';
 import { nearestQuestions, searchableEntries } from '../../../src/teaching/gallery/searchTerms.ts';
+import { courseClasses } from '../../../src/teaching/lessons/course.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { questionEntries } from '../../../src/content/questions/index.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
@@ -25,11 +21,10 @@ it.each(chapters)('the chapter $id has four cards, in the order that they declar
   expect(cards.map(({ listing }) => listing.card)).toEqual([1, 2, 3, 4]);
 });
 
-it('every entry names a lesson that exists, and every lesson has a picture', () => {
+it('every entry names a lesson that exists, and every class has a picture', () => {
   const lessons = idsOf(builtInLessons);
   expect(idsOf(entries.filter(({ listing }) => !lessons.includes(listing.lesson)))).toEqual([]);
-  for (const id of lessons) expect(idsOf(examples)).toContain(describeLesson(id).picture);
-  expect(describeLesson('consensus')).toEqual({ picture: 'raft', chapter: 'Communication' });
+  for (const { picture } of courseClasses) expect(idsOf(examples)).toContain(picture);
   expect(listLessonExamples('shared.abc')).toEqual([]);
 });
 

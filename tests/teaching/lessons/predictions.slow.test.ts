@@ -13,6 +13,7 @@ const success = 'environment.allRight';
 const correct = 'environment.stepsRight';
 const solved = 'environment.success';
 const have = 'environment.have';
+const throughput = 'environment.throughput';
 const coverage = 'environment.spread';
 
 /** Whether the runs show a prediction's answer at some moment, by the step's title. */
@@ -57,6 +58,19 @@ const showsAnswer: Record<string, (read: Read) => boolean> = {
     read('environment.timeReading') >
     Math.max(read('environment.timeSolving'), read('environment.timeGuesses')),
   'A server or peers': (read) => read(have) === 47 && read(have, 'Central server') < 5,
+  'A chain of parts': (read) => read(success, 'Single agent') > read(success) + 10,
+  'What they must share': (read) => Math.abs(read(throughput) - 100) < 10,
+  'The cost of staying in step': (read) => read(throughput) < 0.7 * read(throughput, '12 servers'),
+  'A rush on one service': (read) => read('environment.missed', 'Monolith') > read('environment.missed') + 10,
+  'Everyone tells everyone': (read) => read(coverage) === 100,
+  'When the leader may lie': (read) => read('protocol.messagesEach') > 100,
+  'Learning alone': (read) =>
+    read('environment.stepsToKnow') > 100 * read('environment.stepsToKnow', '4 × 4 grid'),
+  'Different audiences': (read) => read('environment.optimal', 'Alone') > read('environment.optimal') + 10,
+  'Sharing the score': (read) => read('environment.stepsToLearn') > 300,
+  'Specialists or generalists': (read) => read(success, 'Generalists') > read(success) + 10,
+  'More to go wrong': (read) => read('environment.in-time') < 50,
+  'An attack on the hubs': (read) => read('faults.0.connected', 'No healing') < 50,
 };
 
 /** A few tasks show no rate, whatever their results. Scenarios without tasks have no such count. */

@@ -414,9 +414,9 @@ const statements: Record<string, (probe: Probe) => void | Promise<void>> = {
 };
 
 // tests/programs/check.slow.test.ts checks what the exercises state, and tour.slow.test.ts what the tour does.
-// tests/content/mysteries checks the mysteries.
+// tests/content/mysteries checks the mysteries, and course.slow.test.ts the classes.
 const lessons = builtInLessons.filter(
-  ({ lesson }) => !lesson.tour && !lesson.steps.some((step) => step.exercise ?? step.mystery),
+  ({ lesson }) => !lesson.tour && !lesson.steps.some((step) => step.exercise ?? step.mystery ?? step.inClass),
 );
 
 describe.each(lessons)('the results stated in lesson $id', ({ lesson }) => {

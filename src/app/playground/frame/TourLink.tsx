@@ -10,8 +10,8 @@ export function TourLink({ example }: { example?: string }): ReactNode {
   const slot = use(HeaderSlotContext)?.phoneLink;
   if (example !== defaultExample.id || isEmbedded()) return null;
   const inHeader = (
-    <a className="button primary playground-header-tour" href={TOUR_HASH}>
-      Take the tour
+    <a className="button primary playground-header-tour" href={TOUR_HASH} aria-label="Take the tour">
+      Tour
     </a>
   );
   return (

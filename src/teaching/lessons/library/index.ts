@@ -1,5 +1,11 @@
 import type { BuiltInLesson } from '../lesson.ts';
 import { attempts } from './attempts.ts';
+import { architectureClass } from './classes/architecture.ts';
+import { communicationClass } from './classes/communication.ts';
+import { differencesClass } from './classes/differences.ts';
+import { failuresClass } from './classes/failures.ts';
+import { moreAgentsClass } from './classes/moreAgents.ts';
+import { sharingClass } from './classes/sharing.ts';
 import { consensus } from './consensus.ts';
 import { designATeam } from './designATeam.ts';
 import { findTheCause } from './findTheCause.ts';
@@ -16,10 +22,16 @@ import { trust } from './trust.ts';
 import { whenAndWhy } from './whenAndWhy.ts';
 import { wholeSystem } from './wholeSystem.ts';
 
-/** In teaching order. `tests/teaching/lessons/results.slow.test.ts` checks every result that they state. */
+/** `course.slow.test.ts` and `results.slow.test.ts` in `tests/teaching/lessons` check every result that they state. */
 export const builtInLessons: readonly BuiltInLesson[] = [
   whenAndWhy,
   tour,
+  moreAgentsClass,
+  architectureClass,
+  communicationClass,
+  sharingClass,
+  differencesClass,
+  failuresClass,
   findTheCause,
   designATeam,
   wholeSystem,
@@ -35,5 +47,9 @@ export const builtInLessons: readonly BuiltInLesson[] = [
   industries,
   programming,
 ];
+
+/** The built-in lessons of these ids, in that order. */
+export const findLessons = (ids: readonly string[]): BuiltInLesson[] =>
+  ids.flatMap((id) => builtInLessons.filter((entry) => entry.id === id));
 
 export const listedLessons = builtInLessons.filter(({ isUnlisted }) => !isUnlisted);

@@ -5,7 +5,7 @@ const views = ['scaling', 'environment', 'charts'] as const;
 /** While the prediction is open, the picture shows who works and who has or awaits the lock. */
 const view = { colour: 'lock', start: 4, pace: 0.5, scaling: { tile: true, from: 1, to: 48, steps: 12 } };
 /** The servers share one queue, for which the machine-repair formula is exact. */
-const pool = (lockShare: number, coherency: number) => ({
+export const pool = (lockShare: number, coherency: number) => ({
   architecture: { id: 'monolith', layout: 'pooled', lockShare, coherency },
 });
 const nothingShared = pool(0, 0);

@@ -491,8 +491,8 @@ export const whenAndWhy: BuiltInLesson = {
     steps,
     takeaway: 'More agents help while each one adds more than it costs.',
     links: [
+      { label: 'Go deeper: take the course', url: '#lessons' },
       { label: 'Design a team yourself', url: '#playground?example=design-a-team' },
-      { label: 'Find a hidden cause yourself', url: '#lessons/find-the-cause' },
       { label: 'Try it on your own system', url: '#your-system' },
       { label: 'How far can you trust this?', url: 'help:introduction#how-far-to-trust-it' },
     ],

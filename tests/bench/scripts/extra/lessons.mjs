@@ -49,14 +49,14 @@ const browser = await chromium.launch({ executablePath: chromiumOrInstall(), arg
 try {
   const page = await browser.newPage({ viewport: { width: 1280, height: 720 }, serviceWorkers: 'block' });
   await page.goto(`${server.address}#lessons`);
-  const titles = page.locator('.lesson-card h2 a:not([href*="/when-and-why"])');
+  const titles = page.locator('.lesson-card h2 a');
   await titles.first().waitFor();
   const links = await titles.evaluateAll((anchors) => anchors.map((anchor) => anchor.getAttribute('href')));
   /** @type {{ ms: number, step: string }[]} */
   const moves = [];
   for (const link of links) {
     await page.goto(server.address + link);
-    await page.locator('.lesson-body figure').first().waitFor();
+    await page.locator('.lesson-panel').first().waitFor();
     for (;;) {
       await page.waitForTimeout(DWELL_MS);
       const ms = await page.evaluate(advance);

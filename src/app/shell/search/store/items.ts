@@ -65,9 +65,9 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
     {
       kind: 'Section',
       title: 'Lessons',
-      description: 'Guided steps with predictions and challenges, to take, to present or to set as homework.',
+      description: 'A course of six classes with teacher’s notes and homework, to teach or to take alone.',
       keywords:
-        'lecture, teach, class, classroom, course, students, undergrads, professor, seminar, activity, exercise, first years, second years, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
+        'lecture, teach, class, classroom, course, syllabus, curriculum, students, undergrads, professor, seminar, activity, exercise, first years, second years, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
       target: 'lessons',
     },
     {

@@ -1,0 +1,94 @@
+/** The frame that the six classes share: a claim, demonstrations that test it, a verdict, and homework. */
+import type { ViewSettings } from '../../../../content/schema/document.ts';
+import { courseClasses } from '../../course.ts';
+import type { BuiltInLesson, Prediction, Step } from '../../lesson.ts';
+
+const VOTE_MINUTES = 5;
+
+const ROUTINE =
+  'Press Present, and use only Page Down. In each demonstration, let the room vote, persuade a neighbour and vote again. Page Down then shows the answer, performs the action, and moves on. At the first homework step, press Q for the students’ QR code.';
+
+/** Progress and result files know a step by its id. */
+type ClassStep = Step & { id: string };
+
+interface ClassPlan {
+  /** Its place in the course, from 1. */
+  number: number;
+  keywords: string;
+  goal: string;
+  /** What students must know, and what the teacher should. */
+  preparation: string;
+  /** The claim, the case that its advocates make, and what to say about it. */
+  claim: { words: string; text: string; notes: string };
+  demonstrations: readonly (ClassStep & { minutes: number })[];
+  /** Its options are versions of the claim. */
+  verdict: Pick<Prediction, 'options' | 'answer' | 'explanation'> & { notes: string };
+  homework: readonly (ClassStep & { explain: string })[];
+  /** What a good rewritten claim says. */
+  modelAnswer: string;
+  takeaway: string;
+  sources: readonly string[];
+}
+
+interface StepChanges extends Partial<Omit<Step, 'prediction' | 'playground'>> {
+  prediction?: Partial<Prediction>;
+  view?: ViewSettings;
+}
+
+/** A step of another lesson, by its number, with the words that a class gives it. */
+export function reuse({ lesson }: BuiltInLesson, number: number, changes: StepChanges = {}): Step {
+  const { prediction, playground, ...step } = lesson.steps[number - 1];
+  const { prediction: reworded, view, ...others } = changes;
+  return {
+    ...step,
+    ...others,
+    ...(prediction && { prediction: { ...prediction, ...reworded } }),
+    ...(playground && { playground: { ...playground, view: { ...playground.view, ...view } } }),
+  };
+}
+
+export function buildClass(plan: ClassPlan): BuiltInLesson {
+  const { number, keywords, goal, claim, takeaway, sources } = plan;
+  const { id, question } = courseClasses[number - 1];
+  const { notes: verdictNotes, ...verdict } = plan.verdict;
+  const taught = [
+    {
+      id: 'claim',
+      title: `The claim: “${claim.words}”`,
+      minutes: VOTE_MINUTES,
+      text: claim.text,
+      explain: 'Vote: is the claim true, false, or true only sometimes? Why?',
+      notes: claim.notes,
+    },
+    ...plan.demonstrations,
+    {
+      id: 'verdict',
+      title: 'The verdict',
+      minutes: VOTE_MINUTES,
+      text: `We began with this claim: ${claim.words}.`,
+      prediction: { prompt: 'Which version of it survives what you have seen?', ...verdict },
+      notes: verdictNotes,
+    },
+  ];
+  const rewrite = {
+    id: 'rewrite',
+    title: 'The claim, in your words',
+    text: `Here is the claim once more: ${claim.words}. Take your homework into account too.`,
+    explain: 'Rewrite the claim so that it holds. Which run shows that?',
+    notes: `A good answer: ${plan.modelAnswer}`,
+  };
+  return {
+    id,
+    keywords: `${keywords}, class ${number}`,
+    lesson: {
+      id,
+      title: `Class ${number}: ${question}`,
+      goal,
+      minutes: taught.reduce((sum, { minutes }) => sum + minutes, 0),
+      notes: `${plan.preparation} ${ROUTINE}`,
+      steps: [...taught.map((step) => ({ ...step, inClass: true })), ...plan.homework, rewrite],
+      takeaway,
+      sources,
+    },
+  };
+}
