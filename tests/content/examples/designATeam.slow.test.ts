@@ -1,5 +1,11 @@
+import { sum } from 'd3';
 import { describe, expect, it } from 'vitest';
+import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
+import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
+import type { FlowOf } from '../../../src/app/views/environment/draw/flow/shared.ts';
 import { teamRows } from '../../../src/content/examples/designATeam.ts';
+import type { Obstacle } from '../../../src/content/schema/display.ts';
+import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { offerChoices } from '../../../src/document/choices.ts';
 import { toggleOption } from '../../../src/document/comparison.ts';
@@ -10,6 +16,8 @@ import { loadLink } from '../../../src/document/links/load.ts';
 import { headingOf } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
 import { findOption, withSettings } from '../../../src/document/rows.ts';
+import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
+import { scoreCurves } from '../../../src/findings/curves/scores.ts';
 import { stateResults } from '../../../src/findings/headline.ts';
 import { listWinners } from '../../../src/findings/map/map.ts';
 import { planMap, readMap } from '../../../src/findings/map/plan.ts';
@@ -20,6 +28,8 @@ import { setUpTrials } from '../../../src/findings/why/scenarioTrials.ts';
 import { trialRunnerFor } from '../../../src/node/generate/exampleLists.ts';
 import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import { catalog, findExample } from '../../app/playground/tweaks.ts';
+import { drive } from '../../app/session/helpers.ts';
+import { palette } from '../../app/views/helpers.ts';
 import { sampled } from '../../helpers/sample.ts';
 
 type Settings = Parameters<typeof withSettings>[1];
@@ -35,31 +45,55 @@ const choose = (labels: string[], from = opening) =>
 const chosenIn = ({ scenario }: Pick<PlaygroundDocument, 'scenario'>) =>
   teamRows.map((row) => findOption(catalog, scenario, row)?.label);
 
-const LOSSES = {
-  'on slips with the right method': 'timeSlips',
-  'on wrong guesses': 'timeGuesses',
-  'following wrong notes': 'timeMisled',
-  'going through their context': 'timeContext',
-  'reading reports': 'timeReading',
-  'on checks and standby': 'timeProtection',
-  'briefing workers': 'timeLeading',
-  'waiting for a task': 'timeWaiting',
-  down: 'timeDown',
+/** By the headline's words for a loss: its name on the bar, and the uses of time that it adds up. */
+const LOSSES: Record<string, [string, string[]]> = {
+  mistakes: ['Mistakes', ['Slips', 'Guesses', 'Misled']],
+  'reading reports': ['Reading', ['Reading']],
+  waiting: ['Waiting', ['Waiting', 'Leading', 'Context']],
+  'loading context': ['Context', ['Waiting', 'Leading', 'Context']],
+  crashes: ['Down', ['Down', 'Protection']],
+  protection: ['Protection', ['Down', 'Protection']],
 };
+
+/** The words of the picture, when it is given the means of a design's score. */
+function readPicture(scenario: Scenario, means: Record<string, number>): string[] {
+  const { data, seek } = drive(scenario);
+  seek(0);
+  const readMean = (_: number, metric: string) => ({ value: means[metric], isStale: false });
+  const figures = { run: 0, runCount: 1, read: () => ({ value: NaN, isStale: false }), readMean };
+  const context = { data, palette, figures, time: 0, until: 0, range: { from: 0, to: 1 }, agent: -1 };
+  const texts: string[] = [];
+  const { description } = flowPanel(context, data.scenesAt(0)[0] as FlowOf<'team'>).draw(
+    { ...blankSurface, text: (text) => texts.push(text) },
+    { x: 0, y: 0, width: 358, height: 210 },
+  );
+  return [...texts, description];
+}
 
 const designs = teamRows.reduce<string[][]>(
   (all, row) => all.flatMap((labels) => row.options.map(({ label }) => [...labels, label])),
   [[]],
 );
-const conditions = [{ label: 'no obstacle', set: {} }].concat(
-  opening.display!.obstacles!.map(({ label, path }) => ({ label, set: { [path]: true } })),
-);
+/** Every set of the obstacles, with and without their remedies. */
+const conditions = opening.display!.obstacles!.reduce<Obstacle[][]>(
+  (all, obstacle) =>
+    all.flatMap((on) => [on, [...on, obstacle]]),
+  [[]],
+).flatMap((on) => {
+  const remedies = on.flatMap(({ remedy }) => remedy ?? []);
+  return remedies.length > 0 ? [on, [...on, ...remedies]] : [on];
+});
 const cases = designs.flatMap((labels) =>
-  conditions.map(({ label, set }) => ({ name: `${labels.join(', ')} with ${label}`, labels, set })),
+  conditions.map((on) => ({
+    name: [...labels, ...on.map(({ label }) => label)].join(', '),
+    labels,
+    set: Object.fromEntries(on.map(({ path }) => [path, true])),
+  })),
 );
 
-it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline', async ({ labels, set }) => {
-  const setup = await runner.setUp(change(choose(labels), set));
+it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline, and a bar and figures that agree', async ({ labels, set }) => {
+  const document = change(choose(labels), set);
+  const setup = await runner.setUp(document);
   const results = await runner.measure(scalingStudies(setup), 'curve');
   const sampleAt = (size: number) => results[0].samples.find(({ at }) => at === size)!;
   const output = (size: number) => {
@@ -81,7 +115,6 @@ it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline', asy
   ];
 
   for (const agents of [1, 2, 16, 64]) {
-    expect(output(agents)).toBeGreaterThan(0);
     const { text } = stateResults(withShownControls(setup, { agents }), results);
     const [growth, loss] = text.split(/(?<=\.) /);
     const [pattern, holds] = claims.find(([one]) => one.test(growth)) ?? expect.unreachable(text);
@@ -89,15 +122,41 @@ it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline', asy
       true,
     );
 
-    const subject = agents === 1 ? 'one agent spends' : `${agents} spend`;
-    const [, share, phrase] =
-      new RegExp(`^Your ${subject} (\\d+)% of (?:its|their) time (.*)\\.$`).exec(loss) ??
+    const [score] = scoreCurves(setup, simulatedCurves(setup, results), [{ line: 0, at: agents }]).runs;
+    const means = score.means!;
+    expect(score.mean).toBeCloseTo(output(agents), 9);
+    expect([means['environment.failed'], means['environment.cost']].every(Number.isFinite)).toBe(true);
+    const picture = readPicture({ ...document.scenario, agents }, means);
+    const timeOn = (uses: string[]) => sum(uses, (use) => means[`environment.time${use}`]);
+    expect(picture).toContain(`Solving ${Math.round(timeOn(['Solving']))}%`);
+
+    const [, busy] = /^Tasks queue for the lead, which is busy (\d+)% of the time\.$/.exec(loss) ?? [];
+    const isLevel = output(64) < 1.15 * output(32);
+    expect(busy !== undefined, text).toBe(isLevel && Math.round(agents * timeOn(['Leading'])) >= 90);
+    if (busy) {
+      expect(picture).toContain(`${busy}% busy`);
+      continue;
+    }
+    const subject = agents === 1 ? 'one agent loses' : `${agents} lose`;
+    const [, share, cause] =
+      new RegExp(`^Your ${subject} (\\d+)% of (?:its|their) time(?:, mostly)? to (.*)\\.$`).exec(loss) ??
       expect.unreachable(text);
-    const timeOn = (metric: string) => sampleAt(agents).means[`environment.${metric}`];
-    const named = timeOn(LOSSES[phrase.replace('its', 'their') as keyof typeof LOSSES]);
-    expect(named, text).toBe(Math.max(...Object.values(LOSSES).map(timeOn)));
-    expect(Number(share)).toBe(Math.round(named));
+    const [name, uses] = LOSSES[cause];
+    expect(timeOn(uses), text).toBe(Math.max(...Object.values(LOSSES).map(([, some]) => timeOn(some))));
+    expect(Number(share)).toBe(Math.round(timeOn(uses)));
+    expect(picture).toContain(`${name} ${share}%`);
+    expect(picture.at(-1)).toContain(`Largest loss: ${name}.`);
   }
+});
+
+it.each<[string[], Settings, string]>([
+  [['Orchestrator', 'Hub'], { agents: 64 }, 'Tasks queue for the lead, which is busy 100% of the time.'],
+  [['Nobody'], { 'environment.cheapSuccess': 0, 'environment.luck': 0 }, 'The team solves nothing at any size.'],
+])('%j with %j says “%s”', async (labels, set, sentence) => {
+  const setup = await runner.setUp(change(choose(labels), set));
+  const { text } = stateResults(setup, await runner.measure(scalingStudies(setup), 'curve'));
+  expect(text).toContain(sentence);
+  expect(text.includes('more add little')).toBe(labels.includes('Orchestrator'));
 });
 
 describe('the page', () => {
@@ -182,11 +241,19 @@ describe('Compare', () => {
 });
 
 describe('Try', () => {
+  async function measureOutput(document: PlaygroundDocument): Promise<number> {
+    const setup = await runner.setUp(document);
+    const results = await runner.measure(scalingStudies(setup, [32]), 'point');
+    return simulatedCurves(setup, results)[0].points[0].mean;
+  }
   const suggest = async (document: PlaygroundDocument) =>
     findBestChange(trialRunnerFor(document), setUpTrials(await runner.setUp(document))!);
 
   it('offers bundled reports at first, and not the strong model, which costs more', async () => {
-    expect(['Hub', 'Gossip']).toContain((await suggest(opening))?.label);
+    const best = await suggest(opening);
+    expect(['Hub', 'Gossip']).toContain(best?.label);
+    const [before, after] = await Promise.all([opening, choose([best!.label])].map(measureOutput));
+    expect(best!.effect).toBeCloseTo(after / before - 1, 9);
   });
 
   it('offers a remedy where that helps most', async () => {
