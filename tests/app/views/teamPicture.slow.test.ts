@@ -1,6 +1,6 @@
 /** The round table, against what its runs measure. */
 import { cross, sum } from 'd3';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { Glide } from '../../../src/app/views/drawing/draw/glide.ts';
 import { guardLabels } from '../../../src/app/views/drawing/draw/labels.ts';
 import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
@@ -67,7 +67,7 @@ it('holds in its arrows the results of four seconds', () => {
 });
 
 it('shows the queue that a hub among specialists leaves waiting', () => {
-  const { scene, texts } = look({ agents: 24, roles: 'specialists', talk: 'Hub' }, LAPTOP);
+  const { scene, texts } = look({ agents: 24, roles: 'specialists', talk: 'Hub', readSeconds: 0.2 }, LAPTOP);
   expect(scene.queues[0]).toBeGreaterThan(0);
   expect(texts).toContain(`its queue: ${scene.queues[0]}`);
 });
@@ -120,6 +120,8 @@ it.each(cross([PHONE, LAPTOP], ['generalists', 'specialists', 'orchestrator']))(
 );
 
 it('rearranges itself within 0.6 s of a change', () => {
+  vi.stubGlobal('matchMedia', () => ({ matches: false }));
+  onTestFinished(() => void vi.unstubAllGlobals());
   const glide = new Glide(() => undefined);
   expect(glide.change('seats', 'a', 1, 0)).toEqual({ before: 1, after: 1, progress: 1 });
   expect(glide.change('seats', 'b', 2, 1000)).toEqual({ before: 1, after: 2, progress: 0 });

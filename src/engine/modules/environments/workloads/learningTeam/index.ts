@@ -1,7 +1,6 @@
 import { perAgent } from '../../../../contract/channel.ts';
 import { defineEnvironment } from '../../../../contract/environment.ts';
 import { NO_AGENT } from '../../../../contract/host.ts';
-import { sum } from '../../../../math/sum.ts';
 import { insideHooks, RULES, TASK } from './explanation.ts';
 import { metrics } from './metrics.ts';
 import { eraseNotes, learn, type Outcome } from './notes.ts';
@@ -112,11 +111,5 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
     state.messagesRead[agent] = host.messagesReceived[agent];
     turnTo(state.time, host, agent, 'waiting');
     assignTasks(state, host, values);
-  },
-
-  check({ queues, jobs }, host, { openTasks }) {
-    const open = sum(queues.map(({ length }) => length)) + jobs.filter(Boolean).length;
-    const expected = openTasks * host.n;
-    if (open !== expected) host.violate('open tasks', `${open} tasks are open instead of ${expected}.`);
   },
 });

@@ -35,6 +35,12 @@ export function listSpecialties(
   return kinds;
 }
 
+/** The range of agents that may serve a kind. With standby, any specialist may come to. */
+export function findServers({ n }: Host, { roles, standby }: Values, kind: number): [first: number, end: number] {
+  if (roles !== 'specialists' || standby) return [0, n];
+  return [Math.floor((kind * n) / KINDS), Math.ceil(((kind + 1) * n) / KINDS)];
+}
+
 /** The queue in which a task with this label waits. */
 export const queueOf = ({ queues }: TeamState, { roles }: Values, label: number): number[] =>
   queues[roles === 'specialists' ? label : 0];

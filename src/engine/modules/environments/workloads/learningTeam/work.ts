@@ -5,7 +5,7 @@ import { isLiar } from '../../../../contract/liars.ts';
 import { type FinishedTask, RULES, TASK } from './explanation.ts';
 import { KINDS, learn, METHODS, NO_METHOD, noteOn, type Outcome } from './notes.ts';
 import { modelOf, type Values } from './params.ts';
-import { chooseQueue, countContext, findIdleWorker, findLead, hasLead, queueOf } from './roles.ts';
+import { chooseQueue, countContext, findIdleWorker, findLead, findServers, hasLead, queueOf } from './roles.ts';
 import { recordResult } from './scenes.ts';
 import { type Job, STEP_TIMER, type TeamState } from './state.ts';
 import { drawLabel, drawOther } from './tasks.ts';
@@ -122,8 +122,16 @@ function finishTask(
   beginStep(state, host, agent, 'protection', checking + copying);
   const next = addTask(state, host, values);
   recordResult(state, values, agent, { at: host.now, isSolved: outcome.isSuccess, next });
-  const wasQueueEmpty = queueOf(state, values, next).length === 1;
-  if (wasQueueEmpty || hasLead(host, values)) assignTasks(state, host, values);
+  if (hasLead(host, values)) assignTasks(state, host, values);
+  else offerTask(state, host, values, next);
+}
+
+/** Gives a new task to the first idle agent that serves it. None is idle if the task has others ahead of it. */
+function offerTask(state: TeamState, host: Host, values: Values, label: number): void {
+  const queue = queueOf(state, values, label);
+  const [first, end] = findServers(host, values, label);
+  for (let agent = first; agent < end && queue.length === 1; agent++)
+    if (state.time.doing[agent] === 'waiting') takeTask(state, host, values, agent);
 }
 
 /** All liars praise the same wrong method. */

@@ -126,14 +126,16 @@ export function planSeats(table: Table, count: number, { hasTrays, lead, hub, is
   // A specialist that becomes the hub leaves its seat empty, so that the others stay by their trays.
   const seated = range(count).filter((agent) => agent !== lead && (hasTrays || agent !== hub));
   const hasTwoRows = seated.length > MAX_IN_ONE_ROW;
+  // Two rows need an even number of places, or the first seat and the last would be neighbours in one row.
+  const placeCount = hasTwoRows ? 2 * Math.ceil(seated.length / 2) : seated.length;
   const margin = beltWidth / 2 + (hasTrays ? trayDepth + 7 * unit : 13 * unit);
   const gate = lead < 0 ? 0 : (27 * unit) / measureRing(table, margin);
-  const spacing = ((1 - 2 * gate) * measureRing(table, margin + 14 * unit)) / seated.length;
+  const spacing = ((1 - 2 * gate) * measureRing(table, margin + 14 * unit)) / placeCount;
   const size = Math.min(22 * unit, spacing * (hasTwoRows ? 0.62 : 0.45));
   const places = new Map(seated.map((agent, place) => [agent, place]));
   return range(count).map((agent) => {
     const place = places.get(agent) ?? 0;
-    const turn = gate + ((place + 0.5) / seated.length) * (1 - 2 * gate);
+    const turn = gate + ((place + 0.5) / placeCount) * (1 - 2 * gate);
     if (agent === lead) return { ...pointOnRing(table, 0, 3 * unit), radius: 26 * unit, turn: 0 };
     if (agent === hub)
       return { ...centre, radius: Math.max(size, 19 * unit) * sizeOf(agent), turn: hasTrays ? turn : 0 };
