@@ -117,7 +117,9 @@ function wordGrowth(facts: Facts, compared: readonly Design[], contest?: Contest
     return hasNoTrend ? { ...line, shape: { kind: 'unclear' } } : line;
   });
   const curves = lines.filter(({ points }) => points.length > 1);
-  if (facts.designs.length === 1) return wordTrend(facts, lines[0]);
+  // `wordLoneResult` has already stated a single point.
+  if (facts.designs.length === 1)
+    return facts.hasOthersBeside && curves.length === 0 ? [] : wordTrend(facts, lines[0]);
   const areAlike = contest?.kind === 'tie' || contest?.kind === 'close';
   return areAlike && curves.length > 1 ? wordTrend(facts, curves[0]) : wordTrends(facts, curves);
 }

@@ -38,8 +38,11 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
   const names = Object.keys(workflow.nodes).filter((name) => name !== START || hasStartRow);
   const assumedCount = names.filter((name) => workflow.nodes[name].assumed?.includes('kind')).length;
 
-  // No results ship for an edited workflow.
-  const preload = (): void => preloadWorkersFor(scenario);
+  function preload(): void {
+    // No results ship for an edited workflow, and its first rate may bring a question.
+    preloadWorkersFor(scenario);
+    import('./Questions.tsx').catch(() => null);
+  }
 
   function confirmKinds(): void {
     editWorkflow(controller, (latest) => withNodeKinds(latest, { [ALL_NODES]: KEEP }))

@@ -1,13 +1,19 @@
 /** Applies an edit of the table of roles to the Playground. Each one restarts the run, as one step of Undo. */
 import type { PlaygroundDocument } from '../../../../../content/schema/document.ts';
-import { customWorkflowOf } from '../../../../../document/customWorkflow.ts';
+import { withoutRun } from '../../../../../document/comparison.ts';
+import { customWorkflowOf, workflowFactsOf } from '../../../../../document/customWorkflow.ts';
 import { controlsOf } from '../../../../../document/presentation.ts';
 import type { Value } from '../../../../../engine/contract/params.ts';
 import type { Choice, Scenario } from '../../../../../engine/contract/scenario.ts';
 import { withStrongCatches } from '../../../../../engine/contract/strongCatches.ts';
 import type { Workflow } from '../../../../../engine/contract/workflow.ts';
 import { patterns } from '../../../../../engine/contract/workflowPatterns.ts';
-import { hasAccuracy, type StrongFor } from '../../../../../engine/contract/workflowRates.ts';
+import {
+  hasAccuracy,
+  listStrongRoles,
+  namesMissingRole,
+  type StrongFor,
+} from '../../../../../engine/contract/workflowRates.ts';
 import { listWorkflowControls } from '../../../../../document/workflowControls.ts';
 import { type Catalog, findParameter } from '../../../../../document/parameters.ts';
 import { withModelsOf } from '../../../../../input/workflow/nodeKinds.ts';
@@ -26,8 +32,20 @@ export function readWorkflow(catalog: Catalog, scenario: Scenario): Workflow {
   return withModelsOf(caught, valueOf('strongFor') as StrongFor);
 }
 
-const listModels = ({ nodes }: Workflow): string =>
-  JSON.stringify(Object.keys(nodes).filter((name) => nodes[name].model === 'strong'));
+/** Whether `strongFor` still gives the strong model to the nodes that the edited table marks, and to no others. */
+const agrees = (workflow: Workflow, strongFor: StrongFor = 'marked'): boolean =>
+  !namesMissingRole(workflow, strongFor) &&
+  JSON.stringify(listStrongRoles(workflow, strongFor)) ===
+    JSON.stringify(listStrongRoles(workflow, 'marked'));
+
+/** A run that was ticked for a role goes when that role does. */
+function withoutLostRoles(catalog: Catalog, document: PlaygroundDocument): PlaygroundDocument {
+  const lost = document.pinned.findLastIndex(({ scenario: { environment } }) => {
+    const workflow = workflowFactsOf(environment)?.workflow;
+    return workflow && namesMissingRole(workflow, (environment.strongFor ?? 'marked') as StrongFor);
+  });
+  return lost < 0 ? document : withoutLostRoles(catalog, withoutRun(catalog, document, lost + 1));
+}
 
 /** Shows the sliders that an edit has made useful, such as the width with the first copies. */
 function withNewControls(
@@ -65,10 +83,12 @@ export function editWorkflow(
     // The graph now holds its value.
     delete environment.strongCatches;
     // Otherwise `strongFor` would overrule the model that was just chosen, or stay in force without its control.
-    if (listModels(after) !== listModels(before) || !hasAccuracy(after)) delete environment.strongFor;
+    if (!agrees(after, environment.strongFor as StrongFor | undefined) || !hasAccuracy(after))
+      delete environment.strongFor;
     return {
       scenario: { ...settings, environment },
-      adapt: (revised) => withNewControls(state.catalog, revised, before, after),
+      adapt: (revised) =>
+        withNewControls(state.catalog, withoutLostRoles(state.catalog, revised), before, after),
     };
   });
 }

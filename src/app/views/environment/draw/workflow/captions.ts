@@ -67,32 +67,59 @@ export const measureCaption = (caption: Caption): number =>
 
 /** Where a caption may go: centred on a point, or to its right (1) or left (−1), above (−1) or below it (1). */
 export interface Place extends Point {
-  side?: Point;
+  side: Point;
 }
 
 const SIDE_GAP = 7;
 
-/** Writes the fullest form that has room, in the first place that has it. Returns its box. */
-export function placeCaption(
-  labels: LabelPlacer,
-  palette: Palette,
-  caption: Caption,
-  places: readonly Place[],
-): Rect | undefined {
-  for (const form of listForms(caption)) {
+interface Placed {
+  form: Form;
+  place: Place;
+  box: Rect;
+  /** The room that it has reserved. */
+  area: Rect;
+}
+
+/** Reserves room for the first form that has it, in the first place that has it. */
+function reserve(labels: LabelPlacer, forms: readonly Form[], places: readonly Place[]): Placed | undefined {
+  for (const form of forms) {
     const [width, height] = [widthOfForm(form), LINE_HEIGHT * form.length];
-    for (const { x, y, side = { x: 0, y: 0 } } of places) {
+    for (const place of places) {
+      const { x, y, side } = place;
       const left = x - width / 2 + side.x * (width / 2 + SIDE_GAP);
       const box = { x: left, y: y - height / 2 + side.y * (height / 2 + SIDE_GAP), width, height };
       const area = labels.findRoom(box);
       if (!area) continue;
       labels.reserve(area);
-      write(labels, palette, form, box);
-      return area;
+      return { form, place, box, area };
     }
   }
-  labels.surface.omit?.(readCaption(caption));
   return undefined;
+}
+
+/**
+ * Writes captions, and returns their areas. Each first gets room for its gist, so that none crowds out another, and
+ * then grows in its place.
+ */
+export function writeCaptions(
+  labels: LabelPlacer,
+  palette: Palette,
+  requests: readonly { caption: Caption; places: readonly Place[] }[],
+): (Rect | undefined)[] {
+  const gists = requests.map(({ caption, places }) => {
+    if (!hasWords(caption)) return undefined;
+    const forms = listForms({ ...caption, meaning: listShorterForms(caption.meaning).at(-1) ?? '' });
+    const placed = reserve(labels, forms, places);
+    if (!placed) labels.surface.omit?.(readCaption(caption));
+    return placed;
+  });
+  return gists.map((gist, index) => {
+    if (!gist) return undefined;
+    labels.taken.splice(labels.taken.indexOf(gist.area), 1);
+    const { form, box, area } = reserve(labels, listForms(requests[index].caption), [gist.place]) ?? gist;
+    write(labels, palette, form, box);
+    return area;
+  });
 }
 
 function write({ surface }: LabelPlacer, palette: Palette, form: Form, box: Rect): void {

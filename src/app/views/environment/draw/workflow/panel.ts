@@ -10,6 +10,7 @@ import { LabelPlacer } from '../../../drawing/draw/labels.ts';
 import type { Palette } from '../../../drawing/draw/palette.ts';
 import { arrow, circle } from '../../../drawing/draw/shapes.ts';
 import { clamp, padRect, type Point, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
+import type { WorkflowPart } from '../../editorProps.ts';
 import { boxAround, type DrawnPanel, type HitArea, type Panel, type PanelContext } from '../panel.ts';
 import { ScenePainter } from '../scenePainter.ts';
 import {
@@ -17,8 +18,8 @@ import {
   hasWords,
   LINE_HEIGHT,
   type Place,
-  placeCaption,
   readCaption,
+  writeCaptions,
 } from './captions.ts';
 import {
   CURVE_POINTS,
@@ -146,17 +147,28 @@ function drawTerminals(
   }
 }
 
-/** Where an edge's caption may go: the middle of its first gap, where it parts from its siblings, or further along. */
-function listPlaces(line: readonly Point[], isLoop: boolean, isDownwards: boolean): Place[] {
-  const parting = isLoop ? [] : [line[CURVE_POINTS / 2]];
-  const points = [...parting, ...LABEL_SHARES.map((share) => pointAlong(line, share))];
+/** Where an edge's caption may go: in its first gap, where it has parted from its siblings, or else further along. */
+function placesOnEdge(line: readonly Point[], isLoop: boolean, isDownwards: boolean): Place[] {
+  const along = LABEL_SHARES.map((share) => pointAlong(line, share));
+  const onSides = (points: Point[], sides: readonly Point[]): Place[] =>
+    points.flatMap((point) => sides.map((side) => ({ ...point, side })));
+  if (isLoop) return onSides(along, isDownwards ? SIDES.downwards : SIDES.across);
+  const [middle, arrival] = [line[CURVE_POINTS / 2], line[CURVE_POINTS]];
+  if (!isDownwards) return onSides([middle, ...along], SIDES.across);
   // Outwards first, so that the captions of a fork part as its arrows do.
-  const goesLeft = !isLoop && line[CURVE_POINTS].x < line[0].x - 1;
-  const sides = isDownwards ? SIDES.downwards.map(({ x, y }) => ({ x: goesLeft ? -x : x, y })) : SIDES.across;
-  return points.flatMap((point) => sides.map((side) => ({ ...point, side })));
+  const outwards = arrival.x < line[0].x - 1 ? -1 : 1;
+  const sides = SIDES.downwards.map(({ x, y }) => ({ x: outwards * x, y }));
+  return onSides([{ x: arrival.x, y: middle.y }, middle, ...along], sides);
 }
 
-/** Writes the captions of the junctions and the edges, and returns their areas. */
+/** Before the node, on the arrows that meet there or beside them. */
+function placesAtJunction({ x, y, width, height }: Rect, isDownwards: boolean): Place[] {
+  if (!isDownwards)
+    return SIDES.across.map((side) => ({ x: x - ARROW_ROOM, y: y + height / 2, side: { ...side, x: -1 } }));
+  return SIDES.downwards.toReversed().map((side) => ({ x: x + width / 2, y: y - LINE_HEIGHT / 2 - 3, side }));
+}
+
+/** Writes the captions of the edges and the junctions. Returns their areas, and that of the end. */
 function drawMeanings(
   labels: LabelPlacer,
   palette: Palette,
@@ -164,41 +176,43 @@ function drawMeanings(
   { routes }: Layering,
   { boxes, lines, isDownwards }: Geometry,
 ): HitArea[] {
-  const around = ({ x, y }: Point): Rect => boxAround({ x, y, radius: ARROW_ROOM });
+  const { nodes, edges } = scene;
   if (!isDownwards)
     for (const { x, y } of lines.map((line) => line[line.length - 1])) labels.reserveDisc(x, y, ARROW_ROOM);
-  const junctions = scene.nodes.flatMap((node, row): HitArea[] => {
-    if (!node.meeting) return [];
-    const { x, y, width, height } = boxes[row + 1];
-    const entry = isDownwards
-      ? { x: x + width / 2, y: y - LINE_HEIGHT / 2 - 3 }
-      : { x: x - ARROW_ROOM, y: y + height / 2 };
-    const sides = isDownwards ? SIDES.downwards.toReversed() : [0, -1, 1].map((side) => ({ x: -1, y: side }));
-    const caption = captionOfJunction(node);
-    const rect = placeCaption(
-      labels,
-      palette,
-      caption,
-      sides.map((side) => ({ ...entry, side })),
-    );
-    const describe = (): string[] => [`Paths that meet at ${node.name}`, caption.meaning];
-    return [{ rect: rect ?? around(entry), part: { kind: 'junction', node: node.name }, describe }];
-  });
-  const arrows = scene.edges.flatMap((edge, index): HitArea[] => {
+  const arrows = edges.flatMap((edge, index) => {
+    const { from, to } = edge;
+    if (from === 0 || edge.isImplied) return [];
     const line = lines[index];
-    const places = hasWords(edge) && listPlaces(line, !routes[index], isDownwards);
-    const rect = (places && placeCaption(labels, palette, edge, places)) || around(pointAlong(line, 0.5));
-    if (edge.from === 0 || edge.isImplied) return [];
-    const [node, target] = [scene.nodes[edge.from - 1].name, scene.nodes[edge.to - 1]?.name ?? END];
-    const describe = (): string[] => [
-      `${node} to ${nameVertex(scene, edge.to)}`,
-      readCaption(edge) || 'always',
-    ];
-    return [{ rect, line, part: { kind: 'arrow', node, target }, describe }];
+    const places = hasWords(edge) ? placesOnEdge(line, !routes[index], isDownwards) : [];
+    const part: WorkflowPart = {
+      kind: 'arrow',
+      node: nodes[from - 1].name,
+      target: nodes[to - 1]?.name ?? END,
+    };
+    const title = `${part.node} to ${nameVertex(scene, to)}`;
+    return { part, title, caption: edge, places, line, centre: pointAlong(line, 0.5) };
   });
-  const end = boxes[scene.nodes.length + 1];
-  const describe = (): string[] => ['End', 'A path ends as done, failed or aside'];
-  return [...arrows, ...junctions, { rect: padRect(end, 3), part: { kind: 'end' }, describe }];
+  const junctions = nodes.flatMap((node, row) => {
+    if (!node.meeting) return [];
+    const places = placesAtJunction(boxes[row + 1], isDownwards);
+    const part: WorkflowPart = { kind: 'junction', node: node.name };
+    const title = `Paths that meet at ${node.name}`;
+    return { part, title, caption: captionOfJunction(node), places, line: undefined, centre: places[0] };
+  });
+  const parts = [...arrows, ...junctions];
+  const rects = writeCaptions(labels, palette, parts);
+  const end: HitArea = {
+    rect: padRect(boxes[nodes.length + 1], 3),
+    part: { kind: 'end' },
+    describe: () => ['End', 'A path ends as done, failed or aside'],
+  };
+  const areas = parts.map(({ part, title, caption, line, centre }, index) => ({
+    rect: rects[index] ?? boxAround({ ...centre, radius: ARROW_ROOM / 2 }),
+    part,
+    line,
+    describe: () => [title, readCaption(caption) || 'always'],
+  }));
+  return [...areas, end];
 }
 
 function drawHandOffs(surface: Surface, { palette, range }: PanelContext, strands: readonly Strand[]): void {

@@ -2,7 +2,7 @@
  * What has happened in a workflow's run by some time, for its two pictures. A run is simulated in full when it
  * starts, so the pictures must leave out what is still to come.
  */
-import { formatFixed, formatMoney } from '../../../../contract/format.ts';
+import { formatFixed } from '../../../../contract/format.ts';
 import type { CopyState } from '../../../../contract/workflowPicture.ts';
 import { criticalPath } from './criticalPath.ts';
 import type { Span } from './provider.ts';
@@ -68,6 +68,5 @@ export function describeEnding({ hasFailed, outcome }: Run): string {
 /** A caption such as "run 3 finished in 12.5 s". `serial` counts runs from 0. */
 export function describeMoment({ run, time, isOver }: Moment, serial: number): string {
   const ending = `${describeEnding(run)} ${run.hasFailed || run.outcome ? 'after' : 'in'}`;
-  const cost = isOver && run.outcome && run.dollars > 0 ? `, for ${formatMoney(run.dollars)}` : '';
-  return `run ${serial + 1} ${isOver ? ending : 'at'} ${formatFixed(time, 1)} s${cost}`;
+  return `run ${serial + 1} ${isOver ? ending : 'at'} ${formatFixed(time, 1)} s`;
 }
