@@ -10,6 +10,7 @@ import type { ChallengeResult } from './store/challenge.ts';
 import type { Changes } from './store/changes.ts';
 import type { WorkEvent } from './store/work.ts';
 import type { ChallengeState } from './useChallenge.ts';
+import { LessonLink } from './LessonLink.tsx';
 
 interface ChallengePanelProps extends ChallengeState {
   challenge: Challenge;
@@ -50,7 +51,8 @@ export function ChallengePanel(props: ChallengePanelProps): ReactNode {
         <GoalList goals={challenge.goals} result={result} />
         {result?.isSolved && (
           <p ref={bringIntoView} className="lesson-text">
-            <strong>Solved.</strong> {challenge.explanation}
+            <strong>Solved.</strong> {challenge.explanation}{' '}
+            {challenge.link && <LessonLink {...challenge.link} className="link" />}
           </p>
         )}
         {result?.isSolved === false && (

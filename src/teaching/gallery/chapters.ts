@@ -1,6 +1,6 @@
 /** The chapters of the Examples page. Each example declares its own place in `listing`. */
 import { entranceOf } from '../../document/links/exampleLink.ts';
-import { DESIGN_LINK, YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
+import { YOUR_SYSTEM_LINK } from '../../document/links/fragment.ts';
 import { type ChapterId, chapterIds, type Example } from '../../content/examples/example.ts';
 import { examples } from '../../content/examples/index.ts';
 
@@ -15,7 +15,6 @@ const headings: Record<ChapterId, Pick<Chapter, 'title' | 'finding' | 'wayOn'>> 
     title: 'Architecture',
     finding:
       'A system stops scaling at whatever its agents must share. Splitting it into services adds delay, but lets each one grow or fail by itself.',
-    wayOn: { label: 'Design a team', hash: DESIGN_LINK },
   },
   communication: {
     title: 'Communication',

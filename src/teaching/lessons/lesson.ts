@@ -90,6 +90,8 @@ export interface Challenge {
   hint?: string;
   /** Shown once the challenge is solved. */
   explanation?: string;
+  /** Follows the explanation. */
+  link?: Link;
   solution?: Solution;
 }
 

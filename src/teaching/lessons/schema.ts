@@ -141,14 +141,17 @@ function checkChallenge(json: unknown): void {
   const {
     seconds,
     goals,
+    link,
     solution = {},
   } = readObject<Challenge>(json, 'challenge', {
     seconds: positive,
     goals: list(1, MAX_GOALS, 'goals'),
     hint: prose,
     explanation: prose,
+    link: object,
     solution: object,
   });
+  if (link) readObject(link, 'challenge.link', linkRules);
   for (const [index, goal] of goals.entries()) checkGoal(goal, `challenge.goals.${index}`, seconds);
   readObject<Solution>(solution, 'challenge.solution', {
     set: object,

@@ -14,8 +14,8 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
   await playground.open('');
   await page.getByRole('navigation').getByRole('link', { name: 'Build' }).click();
   await page.getByRole('link', { name: 'Design a team' }).click();
-  await expect(headlineOf(page)).toContainText('of their time reading reports');
-  const suggestion = page.getByRole('button', { name: /^Try: choose (Hub|Gossip)$/ });
+  await expect(headlineOf(page)).toContainText('of their time to reading reports');
+  const suggestion = page.getByRole('button', { name: /^Try (Hub|Gossip): \+\d+%$/ });
   await expect(suggestion).toBeInViewport({ ratio: 1 });
   const hidden = await page
     .locator('.playground-settings')
@@ -36,7 +36,7 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
   await expect(playground.title).toHaveText('Design a team');
   await expect(page.locator('.small-curve')).toContainText('Orchestrator');
   await page.getByRole('switch', { name: 'Liars' }).check();
-  await expect(page.getByRole('list', { name: 'Legend' })).toContainText('Liar');
+  await expect(page.getByRole('img', { name: /Liars: \d+\./ })).toBeVisible();
   await page.setViewportSize({ width: 1280, height: 585 });
   await expect(page.getByRole('switch', { name: 'Surges' })).toBeInViewport({ ratio: 1 });
 });
@@ -44,8 +44,7 @@ test('Build leads to a team that keeps its choices through Undo and a reload', a
 test('a phone shows one row at a time', { tag: '@all' }, async ({ playground, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await playground.open(ADDRESS);
-  await expect(page.getByText('Costs and success rates are assumed.')).toBeVisible();
-  await expect(page.getByText('A bundle of reports costs one reading.')).toBeHidden();
+  await expect(page.getByRole('img', { name: /Largest loss: Reading/ })).toBeInViewport({ ratio: 1 });
   await playground.button('Communication').click();
   await playground.button('Hub').click();
   await expect(pressedIn(page)).toHaveText(['Hub']);

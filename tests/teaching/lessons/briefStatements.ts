@@ -1,6 +1,8 @@
 /** The experiments that bear out what the lesson "Design a team" states, by the step's title. */
 import { expect } from 'vitest';
 import { teamTalk } from '../../../src/content/examples/designATeam.ts';
+import { findLargestLoss, groupUses } from '../../../src/engine/contract/timeUses.ts';
+import { listUses, metricOf } from '../../../src/engine/modules/environments/workloads/learningTeam/time.ts';
 import type { Value } from '../../../src/engine/contract/params.ts';
 import { designATeam } from '../../../src/teaching/lessons/library/designATeam.ts';
 import type { Probe } from './helpers.ts';
@@ -9,18 +11,6 @@ const ROLES = 'environment.roles';
 const RULE = 'environment.rule';
 const MODELS = 'environment.models';
 const OVERLAP = 'environment.overlap';
-const LOSSES = [
-  'Slips',
-  'Guesses',
-  'Misled',
-  'Context',
-  'Reading',
-  'Protection',
-  'Leading',
-  'Waiting',
-  'Down',
-];
-
 const above = (value: number, bound: number): void => expect(value).toBeGreaterThan(bound);
 const below = (value: number, bound: number): void => expect(value).toBeLessThan(bound);
 const same = <T>(value: T, expected: T): void => expect(value).toEqual(expected);
@@ -41,7 +31,7 @@ function about(title: string, state: (read: ReadVariant) => void): Record<string
 export const briefStatements = {
   ...about('Where the time goes', (read) => {
     const largestLoss = (changes = {}) =>
-      LOSSES.toSorted((a, b) => read(`time${b}`, changes) - read(`time${a}`, changes))[0];
+      findLargestLoss(groupUses(listUses((use) => read(metricOf(use), changes)))).main.use.heading;
     const specialists = { ...teamTalk.gossip, [ROLES]: 'specialists' };
     same([largestLoss(), largestLoss(teamTalk.gossip)], ['Reading', 'Context']);
     above(read('timeReading'), read('timeSolving'));
@@ -52,6 +42,8 @@ export const briefStatements = {
   ...about('A clinic', (read) => {
     const specialists = { [ROLES]: 'specialists' };
     below(read('output', specialists), 11);
+    const slowLead = read('output', { 'environment.briefSeconds': 0.1 });
+    below(Math.abs(slowLead / read('output', specialists) - 1), 0.1);
     above(read('timeContext', specialists), 20);
     below(read('timeContext', { ...specialists, [OVERLAP]: 0 }), 5);
     below(read('timeContext'), 5);
@@ -69,6 +61,8 @@ export const briefStatements = {
     above(read('timeMisled', scoring), 1.5 * read('timeMisled', teamTalk.hub));
     below(read('timeMisled', { ...scoring, ...still }), read('timeMisled', scoring) / 3);
     above(read('timeGuesses', { [MODELS]: 'cheap' }), 2 * read('timeGuesses'));
+    below(read('output', score), 0.8 * read('output'));
+    above(read('output', { ...score, 'environment.fading': 0.7 }), 0.85 * read('output'));
     const unchecked = { 'environment.checks': false };
     above(read('output'), 1.05 * read('output', unchecked));
     above(read('timeMisled', unchecked), read('timeMisled'));
@@ -90,6 +84,8 @@ export const briefStatements = {
   ...about('A video feed', (read) => {
     const specialists = { [ROLES]: 'specialists' };
     above(read('timeWaiting', specialists), 40);
+    const backlog = { 'environment.openTasks': 30 };
+    above(read('output', { ...specialists, ...backlog }), 1.1 * read('output', backlog));
     below(read('timeWaiting', { ...specialists, 'environment.surges': false }), 20);
     below(read('output', { [ROLES]: 'orchestrator' }), 20);
     same(read('timeWaiting'), 0);

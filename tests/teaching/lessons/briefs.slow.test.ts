@@ -3,6 +3,9 @@ import { cross, groups, sum } from 'd3';
 import { describe, expect, it } from 'vitest';
 import { applySolution, meetsGoal } from '../../../src/app/lessons/store/challenge.ts';
 import { findRowSetting } from '../../../src/content/schema/rows.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
+import { planMap } from '../../../src/findings/map/plan.ts';
+import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { Solution, Step } from '../../../src/teaching/lessons/lesson.ts';
 import { designATeam } from '../../../src/teaching/lessons/library/designATeam.ts';
@@ -82,6 +85,13 @@ describe.each(briefs)('the brief "$title"', (brief) => {
     ).map(([, settings]) => ({ set: Object.fromEntries(settings) }));
     expect([2, 3, 4]).toContain(changes.length);
     expect(leadsToGoals(brief, scenario, changes)).toBe(true);
+  });
+
+  it('leads to a map that compares a row’s options along its assumption', async () => {
+    const { document, notices } = loadLink(brief.challenge.link!.url);
+    expect([document.example, document.view.when, notices]).toEqual(['design-a-team', true, []]);
+    const plan = planMap(await runnerFor(document).setUp(document), document.view.mapRows!)!;
+    expect(plan.studies.length).toBeGreaterThanOrEqual(3 * 4);
   });
 
   it('is not passed by 64 strong agents', () => {

@@ -183,6 +183,11 @@ export function ChallengeEditor(props: ChallengeEditorProps): ReactNode {
         <button type="button" className="button" onClick={() => onChange(undefined)}>
           Remove challenge
         </button>
+        {challenge.link && (
+          <button type="button" className="button" onClick={() => update({ link: undefined })}>
+            Remove “{challenge.link.label}”
+          </button>
+        )}
         {challenge.solution && (
           <button type="button" className="button" onClick={() => update({ solution: undefined })}>
             Remove “Show a solution”

@@ -1,23 +1,7 @@
 /** What a tour says under its pictures: a finding about real systems, and its ending. */
 import type { ReactNode } from 'react';
-import type { Lesson, Link, RealFinding } from '../../../teaching/lessons/lesson.ts';
-import { openHelp } from '../../common/store/dialogs.ts';
-
-function LessonLink({ label, url, className }: Link & { className: string }): ReactNode {
-  const [, page, anchor] = /^help:([^#]+)(?:#(.+))?/.exec(url) ?? [];
-  if (page)
-    return (
-      <button type="button" className={className} onClick={() => openHelp({ page, anchor })}>
-        {label}
-      </button>
-    );
-  // Another site opens in a new tab, so that the tour keeps its place.
-  return (
-    <a href={url} className={className} target={url.startsWith('#') ? undefined : '_blank'} rel="noreferrer">
-      {label}
-    </a>
-  );
-}
+import type { Lesson, RealFinding } from '../../../teaching/lessons/lesson.ts';
+import { LessonLink } from '../LessonLink.tsx';
 
 interface RealNoteProps extends RealFinding {
   isShown: boolean;

@@ -7,7 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright';
 import { serve } from '../../server/serve.mjs';
 import { chromiumFlags, chromiumOrInstall } from '../../tools/chromium.mjs';
-import { animationShot } from '../screenshots/animation.ts';
+import { animationShots } from '../screenshots/animation.ts';
 import { manualShots } from '../screenshots/manual.ts';
 import { contactSheet } from '../screenshots/modules.ts';
 import { stillShot } from '../screenshots/still.ts';
@@ -17,7 +17,7 @@ const args = process.argv.slice(2);
 const isSheet = args[0] === 'modules';
 const all = isSheet
   ? [contactSheet(args.slice(1))]
-  : [...thumbnailShots, stillShot, ...manualShots, animationShot];
+  : [...thumbnailShots, stillShot, ...manualShots, ...animationShots];
 const names = isSheet ? [] : args;
 const unknown = names.find((wanted) => !all.some(({ name, group }) => wanted === name || wanted === group));
 if (unknown !== undefined) {

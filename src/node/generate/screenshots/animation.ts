@@ -1,5 +1,6 @@
-/** The README's animation: the start page's group grows while Agents is dragged. */
+/** The README's animations. */
 import { writeFile } from 'node:fs/promises';
+import { DESIGN_LINK } from '../../../document/links/fragment.ts';
 import { Driver } from './driver.ts';
 import { captureWebp, type Shot, waitUntilIdle } from './capture.ts';
 
@@ -10,6 +11,10 @@ const FRAME_MS = 700;
 const SHOWN_AT = 0.3;
 /** Where the slider is held for each frame, as a share of its track. */
 const HELD_AT = [0.7, 0.5, 0.3, 0.15, 0.02, 0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85];
+/** The buttons that lead from each design to the next. */
+const TEAM_DESIGNS = [[], ['Gossip', 'Specialists'], ['Hub', 'Orchestrator']];
+/** Each design plays in real time for `frames`, from the second `start` of its `duration`. */
+const TEAM_CLIP = { start: 30, duration: 60, frames: 16, frameMs: 110, quality: 40 };
 
 const littleEndian = (size: number, ...values: number[]): Buffer =>
   Buffer.from(values.flatMap((value) => Array.from({ length: size }, (_, i) => (value >> (8 * i)) & 255)));
@@ -26,7 +31,7 @@ function chunk(name: string, ...parts: Buffer[]): Buffer {
 }
 
 /** Joins lossy WebP stills of one size into an animation that loops. */
-function animate(stills: readonly Buffer[]): Buffer {
+function animate(stills: readonly Buffer[], frameMs: number): Buffer {
   const animationFlag = 2;
   const size = littleEndian(3, CLIP.width * CLIP.scale - 1, CLIP.height * CLIP.scale - 1);
   const frames = stills.map((still) =>
@@ -34,7 +39,7 @@ function animate(stills: readonly Buffer[]): Buffer {
       'ANMF',
       littleEndian(3, 0, 0),
       size,
-      littleEndian(4, FRAME_MS),
+      littleEndian(4, frameMs),
       still.subarray(still.indexOf('VP8 ')),
     ),
   );
@@ -42,7 +47,11 @@ function animate(stills: readonly Buffer[]): Buffer {
   return chunk('RIFF', Buffer.from('WEBP'), header, chunk('ANIM', Buffer.alloc(6)), ...frames);
 }
 
-export const animationShot: Shot = {
+const save = (name: string, stills: readonly Buffer[], frameMs: number): Promise<void> =>
+  writeFile(new URL(`../../../../public/docs/images/${name}.webp`, import.meta.url), animate(stills, frameMs));
+
+/** The start page's group grows while Agents is dragged. */
+const growthShot: Shot = {
   name: 'animation',
   group: 'manual',
   async take(page, address) {
@@ -62,9 +71,31 @@ export const animationShot: Shot = {
       await waitUntilIdle(page);
       stills.push(await captureWebp(page, CLIP, QUALITY));
     }
-    await writeFile(
-      new URL('../../../../public/docs/images/animation.webp', import.meta.url),
-      animate(stills),
-    );
+    await save('animation', stills, FRAME_MS);
   },
 };
+
+/** Three teams at work, one after the other. */
+const teamShot: Shot = {
+  name: 'team-animation',
+  group: 'manual',
+  async take(page, address) {
+    const { start, duration, frames, frameMs, quality } = TEAM_CLIP;
+    const playground = new Driver(page, address);
+    const stills: Buffer[] = [];
+    await playground.open(DESIGN_LINK);
+    for (const buttons of TEAM_DESIGNS) {
+      for (const name of buttons) await playground.click(name);
+      await page.mouse.move(0, 0);
+      await page.getByRole('button', { name: /^Try\b/ }).waitFor();
+      for (let frame = 0; frame < frames; frame++) {
+        await playground.seek(Number(((start + (frame * frameMs) / 1000) / duration).toFixed(5)));
+        await waitUntilIdle(page);
+        stills.push(await captureWebp(page, CLIP, quality));
+      }
+    }
+    await save('team-animation', stills, frameMs);
+  },
+};
+
+export const animationShots = [growthShot, teamShot];

@@ -76,7 +76,7 @@ const pictures: Record<string, Arrange> = {
     await playground.open('playground?example=design-a-team');
     for (const option of ['Gossip', 'Specialists']) await playground.click(option);
     await playground.seek(0.5);
-    await page.getByRole('button', { name: /^Try:/ }).waitFor();
+    await page.getByRole('button', { name: /^Try\b/ }).waitFor();
   },
   compare: async (playground, page) => {
     await page.setViewportSize(README_WINDOW);
