@@ -34,7 +34,7 @@ const LOSSES: Partial<Record<Use, string>> = {
 };
 
 /** The colours of the bar of time. */
-const HUES: Partial<Record<TimeGroupId, Wording[number]['hue']>> = { mistakes: 'orange', reading: 'live' };
+const HUES: Partial<Record<TimeGroupId, string>> = { mistakes: 'orange', reading: 'live' };
 
 /** Whether every step of the last doubling adds less. Specialists gain in uneven steps, so one poor step is no trend. */
 function slowsDown(team: DesignResult): boolean {

@@ -86,8 +86,8 @@ export interface CardFinding extends Finding {
 export type Wording = readonly {
   text: string;
   colourIndex?: number;
-  /** The colour that the picture gives to what the text names. */
-  hue?: 'orange' | 'live' | 'ink';
+  /** The colour that the picture gives to what the text names, as the style sheet calls it: "orange", "live" or "ink". */
+  hue?: string;
   at?: number;
   /** The text is a run's label, which may be no noun. Without its colour, one of several words is quoted. */
   isLabel?: boolean;

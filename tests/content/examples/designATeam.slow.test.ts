@@ -75,14 +75,15 @@ const designs = teamRows.reduce<string[][]>(
   [[]],
 );
 /** Every set of the obstacles, with and without their remedies. */
-const conditions = opening.display!.obstacles!.reduce<Obstacle[][]>(
-  (all, obstacle) =>
-    all.flatMap((on) => [on, [...on, obstacle]]),
-  [[]],
-).flatMap((on) => {
-  const remedies = on.flatMap(({ remedy }) => remedy ?? []);
-  return remedies.length > 0 ? [on, [...on, ...remedies]] : [on];
-});
+const conditions = opening
+  .display!.obstacles!.reduce<Obstacle[][]>(
+    (all, obstacle) => all.flatMap((on) => [on, [...on, obstacle]]),
+    [[]],
+  )
+  .flatMap((on) => {
+    const remedies = on.flatMap(({ remedy }) => remedy ?? []);
+    return remedies.length > 0 ? [on, [...on, ...remedies]] : [on];
+  });
 const cases = designs.flatMap((labels) =>
   conditions.map((on) => ({
     name: [...labels, ...on.map(({ label }) => label)].join(', '),
@@ -91,67 +92,74 @@ const cases = designs.flatMap((labels) =>
   })),
 );
 
-it.each(sampled(cases, ({ name }) => name, 60))('$name has a true headline, and a bar and figures that agree', async ({ labels, set }) => {
-  const document = change(choose(labels), set);
-  const setup = await runner.setUp(document);
-  const results = await runner.measure(scalingStudies(setup), 'curve');
-  const sampleAt = (size: number) => results[0].samples.find(({ at }) => at === size)!;
-  const output = (size: number) => {
-    const { outcomes } = sampleAt(size);
-    return outcomes.reduce<number>((sum, one) => sum + (one ?? NaN), 0) / outcomes.length;
-  };
-  const best = Math.max(...setup.axis.values.map(output));
-  const claims: [RegExp, (size: number) => boolean][] = [
-    [/^More agents keep solving more\.$/, () => output(64) >= 1.15 * output(32) && output(64) === best],
-    [
-      /^More agents add less and less\.$/,
-      () =>
-        output(64) > output(32) &&
-        Math.max(output(48) - output(32), output(64) - output(48)) < output(32) / 2 &&
-        output(64) > 0.9 * best,
-    ],
-    [/^Beyond about (\d+) agents, more add little\.$/, (size) => best < 1.2 * output(size) && size < 64],
-    [/^The team solves most with about (\d+) agents\.$/, (size) => output(size) === best && size < 64],
-  ];
+it.each(sampled(cases, ({ name }) => name, 60))(
+  '$name has a true headline, and a bar and figures that agree',
+  async ({ labels, set }) => {
+    const document = change(choose(labels), set);
+    const setup = await runner.setUp(document);
+    const results = await runner.measure(scalingStudies(setup), 'curve');
+    const sampleAt = (size: number) => results[0].samples.find(({ at }) => at === size)!;
+    const output = (size: number) => {
+      const { outcomes } = sampleAt(size);
+      return outcomes.reduce<number>((sum, one) => sum + (one ?? NaN), 0) / outcomes.length;
+    };
+    const best = Math.max(...setup.axis.values.map(output));
+    const claims: [RegExp, (size: number) => boolean][] = [
+      [/^More agents keep solving more\.$/, () => output(64) >= 1.15 * output(32) && output(64) === best],
+      [
+        /^More agents add less and less\.$/,
+        () =>
+          output(64) > output(32) &&
+          Math.max(output(48) - output(32), output(64) - output(48)) < output(32) / 2 &&
+          output(64) > 0.9 * best,
+      ],
+      [/^Beyond about (\d+) agents, more add little\.$/, (size) => best < 1.2 * output(size) && size < 64],
+      [/^The team solves most with about (\d+) agents\.$/, (size) => output(size) === best && size < 64],
+    ];
 
-  for (const agents of [1, 2, 16, 64]) {
-    const { text } = stateResults(withShownControls(setup, { agents }), results);
-    const [growth, loss] = text.split(/(?<=\.) /);
-    const [pattern, holds] = claims.find(([one]) => one.test(growth)) ?? expect.unreachable(text);
-    expect(holds(Number(pattern.exec(growth)![1])), `${text} ${setup.axis.values.map(output).join()}`).toBe(
-      true,
-    );
+    for (const agents of [1, 2, 16, 64]) {
+      const { text } = stateResults(withShownControls(setup, { agents }), results);
+      const [growth, loss] = text.split(/(?<=\.) /);
+      const [pattern, holds] = claims.find(([one]) => one.test(growth)) ?? expect.unreachable(text);
+      expect(holds(Number(pattern.exec(growth)![1])), `${text} ${setup.axis.values.map(output).join()}`).toBe(
+        true,
+      );
 
-    const [score] = scoreCurves(setup, simulatedCurves(setup, results), [{ line: 0, at: agents }]).runs;
-    const means = score.means!;
-    expect(score.mean).toBeCloseTo(output(agents), 9);
-    expect([means['environment.failed'], means['environment.cost']].every(Number.isFinite)).toBe(true);
-    const picture = readPicture({ ...document.scenario, agents }, means);
-    const timeOn = (uses: string[]) => sum(uses, (use) => means[`environment.time${use}`]);
-    expect(picture).toContain(`Solving ${Math.round(timeOn(['Solving']))}%`);
+      const [score] = scoreCurves(setup, simulatedCurves(setup, results), [{ line: 0, at: agents }]).runs;
+      const { means } = sampleAt(agents);
+      expect(score.mean).toBeCloseTo(output(agents), 9);
+      expect([means['environment.failed'], means['environment.cost']].every(Number.isFinite)).toBe(true);
+      const picture = readPicture({ ...document.scenario, agents }, means);
+      const timeOn = (uses: string[]) => sum(uses, (use) => means[`environment.time${use}`]);
+      expect(picture).toContain(`Solving ${Math.round(timeOn(['Solving']))}%`);
 
-    const [, busy] = /^Tasks queue for the lead, which is busy (\d+)% of the time\.$/.exec(loss) ?? [];
-    const isLevel = output(64) < 1.15 * output(32);
-    expect(busy !== undefined, text).toBe(isLevel && Math.round(agents * timeOn(['Leading'])) >= 90);
-    if (busy) {
-      expect(picture).toContain(`${busy}% busy`);
-      continue;
+      const [, busy] = /^Tasks queue for the lead, which is busy (\d+)% of the time\.$/.exec(loss) ?? [];
+      const isLevel = output(64) < 1.15 * output(32);
+      expect(busy !== undefined, text).toBe(isLevel && Math.round(agents * timeOn(['Leading'])) >= 90);
+      if (busy) {
+        expect(picture).toContain(`${busy}% busy`);
+        continue;
+      }
+      const subject = agents === 1 ? 'one agent loses' : `${agents} lose`;
+      const [, share, cause] =
+        new RegExp(`^Your ${subject} (\\d+)% of (?:its|their) time(?:, mostly)? to (.*)\\.$`).exec(loss) ??
+        expect.unreachable(text);
+      const [name, uses] = LOSSES[cause];
+      expect(timeOn(uses), text).toBe(Math.max(...Object.values(LOSSES).map(([, some]) => timeOn(some))));
+      expect(Number(share)).toBe(Math.round(timeOn(uses)));
+      expect(picture).toContain(`${name} ${share}%`);
+      expect(picture.at(-1)).toContain(`Largest loss: ${name}.`);
     }
-    const subject = agents === 1 ? 'one agent loses' : `${agents} lose`;
-    const [, share, cause] =
-      new RegExp(`^Your ${subject} (\\d+)% of (?:its|their) time(?:, mostly)? to (.*)\\.$`).exec(loss) ??
-      expect.unreachable(text);
-    const [name, uses] = LOSSES[cause];
-    expect(timeOn(uses), text).toBe(Math.max(...Object.values(LOSSES).map(([, some]) => timeOn(some))));
-    expect(Number(share)).toBe(Math.round(timeOn(uses)));
-    expect(picture).toContain(`${name} ${share}%`);
-    expect(picture.at(-1)).toContain(`Largest loss: ${name}.`);
-  }
-});
+  },
+);
 
 it.each<[string[], Settings, string]>([
   [['Orchestrator', 'Hub'], { agents: 64 }, 'Tasks queue for the lead, which is busy 100% of the time.'],
-  [['Nobody'], { 'environment.cheapSuccess': 0, 'environment.luck': 0 }, 'The team solves nothing at any size.'],
+  [
+    ['Nobody'],
+    { 'environment.cheapSuccess': 0, 'environment.luck': 0 },
+    'The team solves nothing at any size.',
+  ],
 ])('%j with %j says “%s”', async (labels, set, sentence) => {
   const setup = await runner.setUp(change(choose(labels), set));
   const { text } = stateResults(setup, await runner.measure(scalingStudies(setup), 'curve'));

@@ -48,7 +48,10 @@ function animate(stills: readonly Buffer[], frameMs: number): Buffer {
 }
 
 const save = (name: string, stills: readonly Buffer[], frameMs: number): Promise<void> =>
-  writeFile(new URL(`../../../../public/docs/images/${name}.webp`, import.meta.url), animate(stills, frameMs));
+  writeFile(
+    new URL(`../../../../public/docs/images/${name}.webp`, import.meta.url),
+    animate(stills, frameMs),
+  );
 
 /** The start page's group grows while Agents is dragged. */
 const growthShot: Shot = {

@@ -1,7 +1,8 @@
 import { designATeamExamples, teamRows, teamTalk } from '../../../content/examples/designATeam.ts';
+import type { RowOption } from '../../../content/schema/display.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { withSettings } from '../../../document/rows.ts';
-import type { BuiltInLesson, Goal, Link, Solution, Stage } from '../lesson.ts';
+import type { BuiltInLesson, Goal, Link, Stage } from '../lesson.ts';
 import { fromExample } from './fromExample.ts';
 
 const ROLES = 'environment.roles';
@@ -20,7 +21,7 @@ const [{ document: opening }] = designATeamExamples;
 const [crashes, liars] = opening.scenario.faults ?? [];
 
 /** Opens a design under a brief's conditions, with the map of When? for a row's options along an assumption. */
-function mapOf({ playground = opening }: Stage, set: NonNullable<Solution['set']>, row: string, mapRows: string): Link {
+function mapOf({ playground = opening }: Stage, set: RowOption['set'], row: string, mapRows: string): Link {
   const scenario = withSettings({ ...playground.scenario, title: opening.scenario.title }, set);
   const document = { ...opening, scenario, view: { ...opening.view, when: true, row, mapRows } };
   return { label: 'See when it holds', url: `#${encodeLink(document)}` };
@@ -39,7 +40,12 @@ const videoFeed = team({ seed: 3, environment: { surges: true } });
 
 const solutions = {
   clinic: { agents: 16, [ROLES]: 'orchestrator', 'environment.models': 'strong', ...teamTalk.hub },
-  fraudDesk: { [ROLES]: 'specialists', [RULE]: 'switch', 'environment.models': 'strong', 'environment.checks': true },
+  fraudDesk: {
+    [ROLES]: 'specialists',
+    [RULE]: 'switch',
+    'environment.models': 'strong',
+    'environment.checks': true,
+  },
   factory: { agents: 64, [ROLES]: 'specialists', 'environment.standby': true, ...teamTalk.gossip },
   videoFeed: { agents: 48, 'environment.models': 'mixed', ...teamTalk.hub },
 };

@@ -48,9 +48,9 @@ export const widerSpace = (extra: number): Span[] => [
 
 /** The designs' names in their colours. */
 export function colourWording(wording: Wording, palette: Palette, font: Font): TextSpan[] {
+  const hues: Partial<Record<string, string>> = { orange: palette.series[ORANGE], live: palette.live };
   return wording.map(({ text, colourIndex, hue }) => {
-    if (hue)
-      return { ...font, text, fill: resolveColour(palette, hue === 'orange' ? ORANGE : hue), bold: true };
+    if (hue) return { ...font, text, fill: hues[hue] ?? palette.ink, bold: true };
     const isNamed = colourIndex !== undefined && colourIndex >= 0;
     const fill = isNamed ? resolveColour(palette, runColour(colourIndex)) : palette.ink;
     return { ...font, text, fill, bold: colourIndex !== undefined };
