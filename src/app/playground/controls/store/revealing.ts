@@ -13,6 +13,7 @@ import { finderOf } from '../../../../engine/contract/description.ts';
 import type { Scenario } from '../../../../engine/contract/scenario.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { acceptedSettings } from '../../store/state.ts';
+import { offerToBringAlong } from './bringAlong.ts';
 import { choiceService, chooseModule } from './choosing.ts';
 import { demoDocument } from './demos.ts';
 import { prepareShowcase, withFamilyList } from './showcase.ts';
@@ -76,6 +77,7 @@ export async function revealModule(
     const demo = withAnswerAsIn(document, demoDocument(catalog, subject, id));
     const shown = key === null ? withFamilyList(catalog, demo, subject) : demo;
     await controller.open(shown, { origin: { opened: demo, isDemo: true } });
+    offerToBringAlong(controller, document);
     if (key === null) return;
   } else {
     const showcase = key === null && (await prepareShowcase(catalog, family, id, choiceService.chooseModule));
