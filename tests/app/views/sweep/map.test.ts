@@ -54,13 +54,13 @@ function draw(map: DesignMap, room = size, dot = { row: 0, column: 0 }) {
   return { layout, ...capture((surface) => drawMap(surface, layout, { dot, hint: 'Drag the dot' })) };
 }
 
-it('shades a larger lead more deeply, and no lead grey', () => {
+it('shades a larger lead more deeply, and hatches no lead', () => {
   const [cells] = draw(mapOf({ A: [55, 55, 70, 95, 50], B: [50, 50, 50, 50, 50] })).layout.look.cells;
   const [first, ...others] = cells.map(({ fill }) => lab(fill).l);
   expect(others[0]).toBe(first);
   expect(others[1]).toBeLessThan(first);
   expect(others[2]).toBeLessThan(others[1]);
-  expect(cells[4].fill).toBe(palette.grid);
+  expect(cells[4]).toMatchObject({ fill: palette.paper, isHatched: true });
 });
 
 it('labels each region with its winner and largest lead, or with why it has none', () => {
@@ -102,7 +102,9 @@ it('prints a single design’s values in wide cells, or else those of the dot’
   expect(narrow.words.filter((word) => word.endsWith('%'))).toEqual(['40%', '60%']);
 });
 
-it('outlines only the design that has the text’s colour', () => {
-  const map = mapOf({ A: [80, 10, 10], B: [10, 80, 10], C: [10, 10, 80] });
-  expect(draw(map).layout.look.cells[0].map(({ isOutlined }) => isOutlined)).toEqual([false, false, true]);
+it('gives a tie no fill, since the design that has the text’s colour is grey', () => {
+  const map = mapOf({ A: [80, 10, 10, 50], B: [10, 80, 10, 50], C: [10, 10, 80, 50] });
+  const [cells] = draw(map).layout.look.cells;
+  expect(cells.map(({ fill }) => fill === palette.paper)).toEqual([false, false, false, true]);
+  expect(cells.map(({ isHatched = false }) => isHatched)).toEqual([false, false, false, true]);
 });

@@ -34,8 +34,8 @@ export interface CellLook {
   fill: string;
   /** Neighbours with the same key form a region. A cell that is not final is in none. */
   region?: string;
-  /** Its design has the text's colour, whose tints resemble the grey of no lead. */
-  isOutlined?: boolean;
+  /** No design leads. Any fill could be a design's, since one has the text's colour, so the cell is hatched. */
+  isHatched?: boolean;
   /** The value or the lead. Absent where there is none. */
   figure?: string;
   hasNoResult?: boolean;
@@ -154,7 +154,8 @@ function lookOfWinners(map: DesignMap, palette: Palette): MapLook {
     if (!isFinal) return lookOfUnfinished(cell);
     if (!verdict)
       return { fill: palette.paper, region: `none ${listLacking(map, cell).join()}`, hasNoResult: true };
-    if (verdict.kind !== 'winner') return { fill: palette.grid, region: nameNoLead(map, verdict) };
+    if (verdict.kind !== 'winner')
+      return { fill: palette.paper, region: nameNoLead(map, verdict), isHatched: true };
     const winner = verdict.line;
     const colour = colourOf(map, palette, winner);
     const lead = leadIn(map, cell);
@@ -163,7 +164,6 @@ function lookOfWinners(map: DesignMap, palette: Palette): MapLook {
     return {
       fill: tinted(palette, colour, tint),
       region: `winner ${winner}`,
-      isOutlined: colour === palette.ink,
       figure: lead && (map.measure.unit === '%' ? `+${formatNumber(lead.size, 2)}` : formatLead(map, lead)),
     };
   }

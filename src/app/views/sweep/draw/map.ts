@@ -1,6 +1,7 @@
 /** Draws a map: its cells, the gaps between its regions, their labels, the two axes and the dot. */
 import { range } from 'd3';
 import type { CellPlace } from '../../../../findings/map/map.ts';
+import { mix } from '../../drawing/draw/palette.ts';
 import { circle } from '../../drawing/draw/shapes.ts';
 import { AXIS_FONT, clamp, overlaps, padRect, type Rect, type Surface } from '../../drawing/draw/surface.ts';
 import { textWidth, truncate } from '../../drawing/draw/text.ts';
@@ -17,7 +18,9 @@ import {
 } from './layout.ts';
 
 const GAP = 3;
-const OUTLINE = 1.25;
+/** The distance between two lines of hatching, along the map's edge. */
+const HATCH_STEP = 7;
+const HATCH_INK = 0.16;
 const SWATCH = 10;
 /** The least distance between the centres of two rows' names, and between two columns' ticks. */
 const TICK_ROOM = { rows: 11.5, columns: 7 };
@@ -68,15 +71,6 @@ function drawCells(surface: Surface, layout: MapLayout, cells: readonly PlacedCe
   // Each reaches under the next, so that no seam shows on a scaled screen.
   const fill = ({ fill: colour, rect }: PlacedCell): void =>
     fillRects(surface, colour, [{ ...rect, width: rect.width + 0.5, height: rect.height + 0.5 }]);
-  const outlined = cells.filter(({ isOutlined }) => isOutlined);
-  const outlines = outlined.flatMap((cell) => [
-    ...listSides(layout, cell, (other) => other?.region !== cell.region).map((side) =>
-      padRect(side, OUTLINE),
-    ),
-    ...listSides(layout, cell, (other) => other?.region !== undefined && other.region !== cell.region).map(
-      (side) => padRect(side, GAP / 2 + OUTLINE),
-    ),
-  ]);
   const borders = cells.flatMap((cell) =>
     listSides(layout, cell, (other) => Boolean(cell.region && other?.region && other.region !== cell.region)),
   );
@@ -84,10 +78,15 @@ function drawCells(surface: Surface, layout: MapLayout, cells: readonly PlacedCe
   const groups = range(1, isList ? ticks.length : 0).filter((row) => !ticks[row].isVariation);
   const dividers = groups.map((row) => ({ ...grid, y: findRect({ row, column: 0 }).y, height: 0 }));
   surface.clip(grid, () => {
-    // The other cells cover the outer half of an outline.
-    outlined.forEach(fill);
-    fillRects(surface, palette.ink, outlines);
-    for (const cell of cells) if (!cell.isOutlined) fill(cell);
+    // The other cells cover the hatching.
+    if (cells.some(({ isHatched }) => isHatched))
+      surface.path({ stroke: mix(palette.paper, palette.ink, HATCH_INK), width: 1 }, (path) => {
+        for (const x of range(grid.x, grid.x + grid.width + grid.height, HATCH_STEP)) {
+          path.moveTo(x, grid.y);
+          path.lineTo(x - grid.height, grid.y + grid.height);
+        }
+      });
+    for (const cell of cells) if (!cell.isHatched) fill(cell);
     fillRects(
       surface,
       palette.paper,
