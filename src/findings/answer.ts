@@ -32,6 +32,8 @@ export interface CurveAxis {
   limit?: number;
   ticks?: readonly number[];
   format?: (value: number) => string;
+  /** For the x-axis of a scenario's curve: the paths of the settings that vary along its lines. */
+  varies?: readonly string[];
 }
 
 interface Named {

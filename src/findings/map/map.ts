@@ -70,6 +70,8 @@ export interface DesignMap {
   shaded?: number;
   /** The designs promise different things, so a lead in the measure does not make one better. */
   mixesGuarantees?: boolean;
+  /** For a scenario: the paths of the settings that the rows and the columns vary. */
+  varied?: readonly string[];
   rows: MapRows;
   columns: MapColumns;
   /** By row, and then by column. */

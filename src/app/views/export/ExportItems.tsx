@@ -1,8 +1,9 @@
-import { type ReactNode, type RefObject, useState } from 'react';
+import { type ReactNode, type RefObject, use, useState } from 'react';
 import type { DataTable, ExportableFigure } from './draw/figure.ts';
 import { figureToPng, figureToSvg } from './draw/images.ts';
 import { recordVideo, supportedVideoType, type VideoRecording } from './draw/video.ts';
 import { save } from './save.ts';
+import { SettingColumnsContext, withSettingColumns } from './settingColumns.ts';
 
 export interface ExportMenuProps {
   name: string;
@@ -23,6 +24,9 @@ export function ExportItems(
 ): ReactNode {
   const { name, figure, onRecording } = props;
   const [tables] = useState(() => Object.keys(figure.current().tables));
+  const listColumns = use(SettingColumnsContext);
+  const readTable = async (table: string): Promise<DataTable> =>
+    withSettingColumns(await figure.current().tables[table](), listColumns);
   const videoType = props.animated ? supportedVideoType() : undefined;
   const record = (type: string): Promise<void> =>
     save(name, type.startsWith('video/mp4') ? 'mp4' : 'webm', () => {
@@ -51,9 +55,7 @@ export function ExportItems(
           key={table}
           type="button"
           className="menu-item"
-          onClick={() =>
-            save(`${name} ${table}`, 'csv', async () => tableToCsv(await figure.current().tables[table]()))
-          }
+          onClick={() => save(`${name} ${table}`, 'csv', async () => tableToCsv(await readTable(table)))}
         >
           {table} as CSV
         </button>

@@ -31,7 +31,7 @@ import type { Walk } from './walk.ts';
 /** Larger groups only take longer. */
 const MAX_AGENTS = 130;
 
-const pick = <Item>({ random }: Walk, items: readonly Item[]): Item | undefined =>
+export const pick = <Item>({ random }: Walk, items: readonly Item[]): Item | undefined =>
   items.length > 0 ? random.pick(items) : undefined;
 
 const pickRun = (walk: Walk, fits: (run: ShownRun, position: number) => boolean): number | undefined =>
@@ -40,7 +40,7 @@ const pickRun = (walk: Walk, fits: (run: ShownRun, position: number) => boolean)
     walk.screen.runs.flatMap((run, position) => (fits(run, position) ? position : [])),
   );
 
-const planCurve = ({ document }: Walk) =>
+export const planCurve = ({ document }: Walk) =>
   setUpScaling({ ...scenarioService, findTarget: () => 1 }, catalog, document, document.view.duration ?? 10);
 
 async function describeCurve(walk: Walk): Promise<unknown> {

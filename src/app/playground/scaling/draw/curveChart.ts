@@ -75,6 +75,10 @@ export function curveChart(curve: StyledCurve): ChartSpec {
   const lines = curve.showsNoise ? curve.lines.map((line) => ({ ...line, ...line.undrawn })) : curve.lines;
   const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map((dot) => dotSeries(dot, lines))];
   const gaps = layers.flatMap((layer) => (layer.kind === 'unfinished' ? layer.sizes : []));
+  // Kept runs on a single line need their names too.
+  const hasSeveral =
+    series.filter(({ decoration }) => !decoration).length > 1 ||
+    new Set(dots.map(({ label }) => label)).size > 1;
   return {
     x: { ...x, include: [...(x.include ?? []), ...gaps.map((gap) => gap.x)] },
     y,
@@ -91,6 +95,6 @@ export function curveChart(curve: StyledCurve): ChartSpec {
     shadesGap: lines.length === 2,
     intervalLabel: layers.flatMap((layer) => ('intervalLabel' in layer && layer.intervalLabel) || []).at(0),
     intervalInLegend: false,
-    labels: series.filter(({ decoration }) => !decoration).length > 1 ? 'ends' : 'none',
+    labels: hasSeveral ? 'ends' : 'none',
   };
 }

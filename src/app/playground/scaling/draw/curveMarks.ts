@@ -1,5 +1,10 @@
 /** What the curves of the Run tab and the Scaling tab share: the means on their dots, and their ghosts. */
 import { formatPlotted } from '../../../../document/format.ts';
+import { settingsOf } from '../../../../document/givenLabels.ts';
+import { lineupOf } from '../../../../document/lineup.ts';
+import { runColour } from '../../../../document/runColour.ts';
+import { valueThatRuns } from '../../../../findings/points/axis.ts';
+import type { PlannedVariant, ScalingSetup } from '../../../../findings/points/setup.ts';
 import type { ChartSeries } from '../../../views/charts/draw/types.ts';
 import type { AnswerCurve, CurveDot, CurveLine } from '../../../../findings/answer.ts';
 import type { SimulatedCurve } from '../../../../findings/curves/reading.ts';
@@ -20,6 +25,24 @@ export const dotOf = (
   y: number,
   readout?: string,
 ): CurveDot => ({ label, colour, x, y, readout });
+
+/** The value that a run has on the curve's axis. NaN if it lacks that parameter. */
+export const placeOnAxis = ({ catalog, axis }: ScalingSetup, run: PlannedVariant): number =>
+  valueThatRuns(run.plan, axis.path, Number(settingsOf(catalog, run)(run.axisPath ?? axis.path)));
+
+/** A line once for each run that has a dot on it. Kept runs elsewhere on the line have their own names and colours. */
+export function listRunsOn<Curve extends SimulatedCurve>(setup: ScalingSetup, line: Curve): Curve[] {
+  const { catalog, document, repeats, variants } = setup;
+  const kept = repeats
+    .filter(
+      (run) =>
+        run.line === line.variant.design && placeOnAxis(setup, run) !== placeOnAxis(setup, line.variant),
+    )
+    .map((variant) => ({ ...line, variant, label: variant.label, colour: runColour(variant.colourIndex) }));
+  // The only line has no name that would tell its own dot from theirs.
+  const isUnnamed = kept.length > 0 && variants.length === 1;
+  return [isUnnamed ? { ...line, label: lineupOf(catalog, document).names[0].label } : line, ...kept];
+}
 
 export const withoutRuns = <Mark extends CurveDot | CurveLine>(
   marks: readonly Mark[],

@@ -278,6 +278,7 @@ export function rowsTable({ runs, columns }: RunRows): DataTable {
   const toCell = (value = NaN): number | string => (Number.isNaN(value) ? '' : value);
   return {
     headers: ['Run', 'Measure', 'Value', '95% low', '95% high'],
+    runs: runs.flatMap((_, row) => columns.flatMap(({ parts }) => [row, ...parts.map(() => row)])),
     rows: runs.flatMap(({ label }, row) =>
       columns.flatMap(({ title, unit, parts, measurements }) => {
         const { value, interval, parts: values } = measurements[row];

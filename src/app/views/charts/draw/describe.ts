@@ -1,7 +1,7 @@
 /** A chart's content outside its plot: the legend, the text for tooltips and screen readers, and the exported table. */
 import { range } from 'd3';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
-import { mix, type Palette } from '../../drawing/draw/palette.ts';
+import { isRunColour, mix, type Palette } from '../../drawing/draw/palette.ts';
 import type { Cell, DataTable } from '../../export/draw/figure.ts';
 import { labelWithUnit } from '../../../common/format.ts';
 import { formatOnAxis } from './axis.ts';
@@ -123,8 +123,11 @@ export function chartTable(spec: ChartSpec): DataTable {
   if (hasNames) headers.push('Point');
   if (spec.x.format) headers.push(`${spec.x.label} as labelled`);
   const rows: Cell[][] = [];
+  const positions: (number | undefined)[] = [];
   for (const series of exported) {
-    const { label, x, y, intervalX, runs, pointLabels } = series;
+    const { label, x, y, intervalX, runs, pointLabels, colour = 'muted' } = series;
+    // A ghost has the colour of a run, but earlier settings.
+    const position = isRunColour(colour) && spec.series.includes(series) ? colour.run : undefined;
     const { low, high } = series.undrawn ?? series;
     const addRow = (at: number, value: Cell, interval: Cell[], count: Cell = '', name = ''): void => {
       const row = [
@@ -137,6 +140,7 @@ export function chartTable(spec: ChartSpec): DataTable {
       if (hasNames) row.push(name);
       if (spec.x.format) row.push(spec.x.format(at));
       rows.push(row);
+      positions.push(position);
     };
     const intervalAt = (i: number): Cell[] => [low?.[i] ?? '', high?.[i] ?? ''];
     // Intervals that have x values of their own get separate rows, after the points.
@@ -151,5 +155,5 @@ export function chartTable(spec: ChartSpec): DataTable {
     if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
   for (const name of spec.leftOut ?? []) rows.push([`${name} (left out)`, ...headers.slice(1).fill('')]);
-  return { headers, rows };
+  return { headers, rows, ...(spec.x.varies && { runs: positions, varied: spec.x.varies }) };
 }

@@ -48,6 +48,7 @@ export function describeBars(layout: BarsLayout, period: string): string {
 /** One row for each bar. */
 export const barsTable = (groups: readonly AgentGroup[], label: string, period: string): DataTable => ({
   headers: ['Run', 'Rank', 'Agent', `${label} (${period})`],
+  runs: groups.flatMap(({ run, ranking }) => ranking.listAgents().map(() => run)),
   rows: groups.flatMap((group) =>
     group.ranking.listAgents().map((agent, rank) => {
       // The values have single precision, so further digits would be noise.

@@ -9,6 +9,10 @@ export type Cell = string | number;
 export interface DataTable {
   headers: string[];
   rows: Cell[][];
+  /** By row, the position of its run among the compared ones, if it has one. */
+  runs?: readonly (number | undefined)[];
+  /** The paths of the settings that vary from row to row within a run. */
+  varied?: readonly string[];
 }
 
 /** How the pictures of compared runs stand together. */

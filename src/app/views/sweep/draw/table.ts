@@ -11,7 +11,7 @@ function rankOf({ verdict }: MapCell, design: number): string {
 const finiteOrBlank = (value: number): Cell => (Number.isFinite(value) ? value : '');
 
 /** One row for each design in each finished cell. */
-export function mapTable({ rows, columns, designs, measure, cells }: DesignMap): DataTable {
+export function mapTable({ rows, columns, designs, measure, cells, varied }: DesignMap): DataTable {
   const listResults = (cell: MapCell): Cell[][] =>
     cell.results.flatMap((result, design) => {
       if (!result || !cell.isFinal) return [];
@@ -19,7 +19,10 @@ export function mapTable({ rows, columns, designs, measure, cells }: DesignMap):
       const figures = [finiteOrBlank(mean), finiteOrBlank(half), seeds, unfinished];
       return [[designs[design].label, ...figures, rankOf(cell, design)]];
     });
+  const listRuns = ({ results, isFinal }: MapCell): number[] =>
+    results.flatMap((result, design) => (result && isFinal ? designs[design].colourIndex : []));
   return {
+    ...(varied && { varied, runs: cells.flat().flatMap(listRuns) }),
     headers: [
       rows.heading,
       columns.heading,
