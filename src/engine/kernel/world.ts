@@ -106,6 +106,8 @@ export class World implements WorldContext {
   lasting: readonly Command[] = [];
   /** Called at each metric sample event, with the seconds until the next one. */
   onSample: ((time: number, seconds: number) => Resumable) | null = null;
+  /** Called after each event. It may only read the simulation. */
+  onHandled: (() => void) | null = null;
   /** Called when a message is delivered or dropped. */
   onArrival: ((message: Message, lost: boolean) => void) | null = null;
   /** `onArrival` is called for one message in this many. */
@@ -251,6 +253,7 @@ export class World implements WorldContext {
       else if (type === BATCH) deliverFromBatch(this, queue.peek(), workLimit - this.handled, check);
       else this.handleScheduled(event);
       if (buffer.count > 0) buffer.flush();
+      this.onHandled?.();
       if (stop === undefined) continue;
       if (stop()) return true;
       // A stop condition can act on the simulation too.
