@@ -7,9 +7,11 @@ import { Menu } from '../../common/Menu.tsx';
 import { MenuGroup, MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { canTakeEffect, partitionFrom } from '../../session/genericCommands.ts';
+import type { RunData } from '../../session/runData.ts';
 import { useController, useOptionalSession } from '../context.ts';
 import { editModeStore } from '../editors/network/store/editMode.ts';
 import { useAllows } from '../host.ts';
+import { findLeader } from './store/leader.ts';
 
 const loadReachNote = async () => (await import('../picture/ReachNote.tsx')).ReachNote;
 const loadModuleList = async () => (await import('./ModuleList.tsx')).ModuleList;
@@ -58,11 +60,10 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
   const isComparing = useStore(controller.store, ({ document }) => document.pinned.length > 0);
   const [isScheduling, setScheduling] = useState(false);
   if (!canPartition && !canAddModules) return null;
-  function partition(agents: number): void {
+  function partition(run: RunData): void {
     const { selection } = controller.state;
-    controller
-      .send(partitionFrom(agents, selection?.kind === 'agent' ? selection.agent : 0))
-      .catch(showError);
+    const first = selection?.kind === 'agent' ? selection.agent : findLeader(run, controller.clock.time);
+    controller.send(partitionFrom(run.n, first ?? 0)).catch(showError);
   }
   const rows = (
     <>
@@ -70,9 +71,9 @@ export function FaultsMenu({ canAddModules }: { canAddModules: boolean }): React
         {canPartition && (
           <MenuItem
             label="Partition the network"
-            help="Split it in two, with the selected agent in the smaller half"
+            help="Split it in two, with the selected agent, or else the leader, in the smaller half"
             keywords="fault, split, cut"
-            onSelect={() => partition(data.n)}
+            onSelect={() => partition(data)}
           />
         )}
         {canPartition && isComparing && (
