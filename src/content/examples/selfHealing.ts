@@ -96,7 +96,9 @@ export const selfHealingExamples: Example[] = defineExamples([
     cause: noteRepair,
     suggestion: 'lower Links per new agent to 1.',
     action: { set: { [LINKS]: 1 }, from: 4 },
+    figures: [NEW_LINKS],
     labels: {
+      [NEW_LINKS]: 'New links built',
       [ATTACKED]: 'Attacked agents',
       [CONNECTED]: 'Survivors connected',
       [HOPS]: 'Hops they can search',

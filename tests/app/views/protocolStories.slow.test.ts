@@ -195,7 +195,7 @@ it.each([
 ])('two-phase commit’s run %i at %f s says %j, with a lock per blocked agent', (run, time, texts, arrows) => {
   const { ofKind, metrics } = look('two-phase-commit', time, run);
   const [scene] = ofKind('plot');
-  expect(readTexts(scene).toSpliced(1, 1)).toEqual(texts);
+  expect(readTexts(scene).slice(0, 3).toSpliced(1, 1)).toEqual(texts);
   expect(scene.points.filter(({ icon }) => icon === 'lock')).toHaveLength(metrics['protocol.blocked']);
   expect(scene.lines.filter((line) => line.look === 'dashed')).toHaveLength(arrows.dashed);
   expect(scene.lines.filter(({ style }) => style.colour === 'green')).toHaveLength(arrows.decisions);

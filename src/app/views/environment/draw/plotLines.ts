@@ -3,7 +3,7 @@ import type { PlotLine, PlotScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { hueColours, mix, type Palette, resolveColour } from '../../drawing/draw/palette.ts';
 import { arrow, roundedRect } from '../../drawing/draw/shapes.ts';
-import { clamp, type Surface } from '../../drawing/draw/surface.ts';
+import { clamp, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { locateLine, type Shifts } from './live/plotMotion.ts';
 import { outlineRibbon } from './plotRibbon.ts';
 import { measureRadius, type PlotLayout } from './plotSizes.ts';
@@ -12,6 +12,8 @@ import { measureRadius, type PlotLayout } from './plotSizes.ts';
 const LINE_WIDTHS = { thin: 1, thick: 6, dashed: 2.25, ground: 2.25, solid: 2.25 };
 /** An arrow is no wider than this share of the plot's shorter side. */
 const ARROW_SHARE = 0.015;
+/** The same for a line with a weight. */
+const WEIGHTED_SHARE = 0.06;
 /** A ribbon's width as a share of the radius of the node at its end. */
 const RIBBON_SHARE = 0.4;
 const FILL_OPACITIES = { area: 0.2, band: 0.45, filled: 1 };
@@ -50,6 +52,9 @@ function fitRibbon(
   return outlineRibbon(pixels, RIBBON_SHARE * radius, isArrow ? tipGap : undefined);
 }
 
+const weighLine = (plain: number, weight: number, { width, height }: Size): number =>
+  clamp(WEIGHTED_SHARE * Math.min(width, height), plain, weight * plain);
+
 export function drawLine(
   surface: Surface,
   palette: Palette,
@@ -59,7 +64,7 @@ export function drawLine(
   shifts: Shifts,
 ): LegendItem {
   const { plot } = layout;
-  const { style, look, isArrow } = line;
+  const { style, look, isArrow, weight = 1 } = line;
   const pixels = locateLine(line, layout, shifts);
   const full = resolveColour(palette, hueColours[style.colour]);
   const colour = style.pale ? mix(palette.paper, full, 0.5) : full;
@@ -85,7 +90,7 @@ export function drawLine(
     ? Math.max(LINE_WIDTHS.solid, ARROW_SHARE * Math.min(plot.width, plot.height))
     : Infinity;
   const isFilled = look === 'area' || look === 'band' || look === 'filled';
-  const width = isFilled ? 0 : Math.min(LINE_WIDTHS[look ?? 'solid'], maxWidth);
+  const width = isFilled ? 0 : Math.min(weighLine(LINE_WIDTHS[look ?? 'solid'], weight, plot), maxWidth);
   const paint = isFilled ? { fill: colour, opacity: FILL_OPACITIES[look] } : { stroke: colour, width, dash };
   const shaft = isArrow ? drawArrowhead(surface, pixels, colour, width) : pixels;
   surface.path(paint, (path) => {

@@ -45,7 +45,7 @@ function listDownServices(machines: readonly Machine[]): string[] {
   );
 }
 
-/** How many copies can take requests. Memory is blamed only for missed requests, once no machine is left. */
+/** How many copies can take requests. Memory or workers are blamed only for missed requests, once no machine is left. */
 function nameCause({ isMonolith }: Deployment, machines: readonly Machine[], missedShare: number): FlowNote {
   const takers = machines.filter(({ runs }) => runs === 'busy' || runs === 'whole');
   const count = sum(takers.map(({ state, copies }) => (state === 'serving' ? copies : 0)));
@@ -56,8 +56,10 @@ function nameCause({ isMonolith }: Deployment, machines: readonly Machine[], mis
   if (down > 0) return { text: `${down === 1 ? 'A machine is' : `${down} machines are`} down`, isBad: true };
   if (takers.some(({ state }) => state === 'starting')) return { text: `${copies}, and more are starting` };
   const hasSpare = machines.some(({ runs, state }) => runs === 'nothing' && state !== 'down');
-  if (hasSpare || missedShare < NOTABLE_SHARE || !takers.some(({ lacksRoom }) => lacksRoom))
+  if (hasSpare || missedShare < NOTABLE_SHARE)
     return { text: `${copies} of the ${isMonolith ? 'whole program' : 'busy service'}` };
+  if (!takers.some(({ lacksRoom }) => lacksRoom))
+    return { text: `Only ${copies} can run`, detail: 'no worker is left', isBad: true };
   const detail = isMonolith ? 'each is the whole program' : 'the memory is full';
   return { text: `Only ${copies} ${count === 1 ? 'fits' : 'fit'}`, detail, isBad: true };
 }

@@ -33,7 +33,13 @@ const middleOf = ({ box }: Machine): number => box.x + box.width / 2;
 const takesRequests = ({ runs, state }: Machine): boolean =>
   state === 'serving' && (runs === 'busy' || runs === 'whole');
 
-/** The copies in a machine's memory, and the outline of the next if it does not fit. That reaches up to `ceiling` at most. */
+/** It has the memory for another copy, but no worker to run it. */
+const lacksWorker = (machine: Machine): boolean => takesRequests(machine) && !machine.lacksRoom;
+
+/**
+ * The copies in a machine's memory, and what keeps out the next: a lid if no worker is left, or else its outline, which
+ * does not fit. That reaches up to `ceiling` at most.
+ */
 function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: number): void {
   const { surface, palette } = marks;
   const { box, runs, copies, copySize, state, lacksRoom } = machine;
@@ -59,6 +65,15 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
       surface.path({ fill: marks.tint(BLUE, strength) }, (path) =>
         roundedRect(path, { ...copy, height }, gap),
       );
+  }
+  if (lacksWorker(machine)) {
+    const y = Math.max(box.y, slot(copies - 1).y - gap);
+    surface.path({ fill: palette.grid }, (path) => roundedRect(path, { ...box, height: y - box.y }, gap));
+    const lid = [
+      { x: box.x, y },
+      { x: box.x + box.width, y },
+    ];
+    surface.path({ stroke: palette.ink, width: 2.5 }, (path) => traceCourse(path, lid));
   }
   if (!lacksRoom || !takesRequests(machine)) return;
   const next = slot(copies);
@@ -279,6 +294,13 @@ export const machinesLayout: FlowLayout<Scene> = {
         symbol: 'square',
         dash: [3, 2],
         colour: palette.soft,
+      });
+    const capped = machines.find(lacksWorker);
+    if (capped)
+      legend.push({
+        label: `Limit: ${formatCount(capped.copies, 'worker')} a machine`,
+        mark: 'line',
+        colour: palette.ink,
       });
     if (machines.some((one) => one.lacksRoom && takesRequests(one)))
       legend.push({

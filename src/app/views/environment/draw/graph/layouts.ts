@@ -10,6 +10,8 @@ const FILL = 0.88;
 const LABEL_HEIGHT = 22;
 /** The greatest diameters in a column, as shares of the picture's width. */
 const COLUMN = { disc: 0.12, large: 0.16 };
+/** The share of the picture's width that is kept for the nodes' bars and their texts. */
+const BARS_SHARE = 0.3;
 /** In units of the ring's radius. */
 const RING = { extent: 1.14, inner: 0.5, maxDiameter: 0.34, loneWidth: 0.62 };
 /** Diameters in units of the crowd's radius / √dots. Dots are no larger than in a crowd of `minCount`. */
@@ -33,8 +35,9 @@ interface GraphLayout extends Pick<PlotScene, 'landmarks'> {
 /** A label stands over its column, or under a large node that is alone in it. */
 function layOutColumns({ groups, nodes }: GraphScene, { width, height }: Size): GraphLayout {
   const top = Math.max(1, height - LABEL_HEIGHT);
+  const columnsWidth = nodes.some(({ bar }) => bar) ? (1 - BARS_SHARE) * width : width;
   const toX = (group: number): number =>
-    width * (COLUMN.disc / 2 + ((1 - COLUMN.disc) * group) / Math.max(1, groups.length - 1));
+    columnsWidth * (COLUMN.disc / 2 + ((1 - COLUMN.disc) * group) / Math.max(1, groups.length - 1));
   const listColumn = (group: number): GraphNode[] => nodes.filter((node) => node.group === group);
   const seat = (node: GraphNode): Seat => {
     const column = listColumn(node.group);

@@ -1,6 +1,12 @@
 /** Lays a graph scene out for its pane, and draws it as a plot whose units are pixels. */
-import { group } from 'd3';
-import type { GraphScene, PlotPoint, PlotPosition, PlotScene } from '../../../../../engine/contract/scene.ts';
+import { greatest, group } from 'd3';
+import type {
+  GraphScene,
+  PlotLine,
+  PlotPoint,
+  PlotPosition,
+  PlotScene,
+} from '../../../../../engine/contract/scene.ts';
 import { Memo } from '../../../drawing/draw/memo.ts';
 import type { Size } from '../../../drawing/draw/surface.ts';
 import type { DataTable } from '../../../export/draw/figure.ts';
@@ -9,7 +15,11 @@ import { plotPanel } from '../plot.ts';
 import { MARGIN } from '../plotSizes.ts';
 import { graphLayouts, type Seat } from './layouts.ts';
 
+type Landmarks = NonNullable<PlotScene['landmarks']>;
+
 const ARROW_GAP = 4;
+/** In pixels. */
+const BAR = { gap: 6, textWidth: 48, textHeight: 14 };
 
 /** By scene, which lasts for several frames. */
 const plots = new WeakMap<GraphScene, Memo<PlotScene>>();
@@ -29,8 +39,42 @@ function findRim({ at: [x, y], room }: Seat, { at: [toX, toY] }: Seat): PlotPosi
   return [x + share * (toX - x), y + share * (toY - y)];
 }
 
+/** The nodes' bars, between them and the right edge. In a crowded column only the longest has its text. */
+function layOutBars({ nodes }: GraphScene, seats: readonly Seat[], { width }: Size) {
+  const bars = nodes.flatMap(({ bar }, index) => {
+    if (!bar?.share) return [];
+    const { at, room } = seats[index];
+    const left = at[0] + room[0] / 2 + BAR.gap;
+    const right = left + bar.share * Math.max(0, width - BAR.textWidth - left);
+    return { ...bar, left, right, y: at[1], height: room[1] };
+  });
+  const longest = greatest(bars, ({ share }) => share);
+  const lines = bars.map(({ left, right, y, height, style }): PlotLine => {
+    const [top, bottom] = [y + height / 4, y - height / 4];
+    return {
+      positions: [
+        [left, top],
+        [right, top],
+        [right, bottom],
+        [left, bottom],
+      ],
+      style,
+      look: 'filled',
+    };
+  });
+  const landmarks: Landmarks = bars
+    .filter((bar) => bar === longest || bar.height >= BAR.textHeight)
+    .map(({ right, y, text, style }) => ({
+      at: [right + BAR.gap, y],
+      text,
+      colour: style.colour,
+      anchor: 'start',
+    }));
+  return { lines, landmarks };
+}
+
 export function layOutGraph(scene: GraphScene, room: Size): PlotScene {
-  const { seats, route, landmarks } = graphLayouts[scene.layout](scene, room);
+  const { seats, route, landmarks = [] } = graphLayouts[scene.layout](scene, room);
   const indices = new Map(scene.nodes.map(({ id }, index) => [id, index]));
   const lines = scene.links.flatMap(({ from, to, ...link }) => {
     const [start, end] = [indices.get(from), indices.get(to)];
@@ -48,7 +92,13 @@ export function layOutGraph(scene: GraphScene, room: Size): PlotScene {
     if (size === 'tile') plain.push({ ...point, name: `${name}, ${state}`, note: undefined, size });
     else (size === 'large' ? large : plain).push({ ...point, size: 'node' });
   }
-  return { ...createEmptyPlot(scene.label, room), lines, points: [...plain, ...large], landmarks };
+  const bars = layOutBars(scene, seats, room);
+  return {
+    ...createEmptyPlot(scene.label, room),
+    lines: [...lines, ...bars.lines],
+    points: [...plain, ...large],
+    landmarks: [...landmarks, ...bars.landmarks],
+  };
 }
 
 function tabulate({ groups, nodes, links }: GraphScene): DataTable {

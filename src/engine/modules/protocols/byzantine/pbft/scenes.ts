@@ -4,6 +4,7 @@ import { agentRows } from '../../shared/agentRows.ts';
 import { isMalicious } from '../shared/adversary.ts';
 import { byzantineQuorum } from '../shared/quorums.ts';
 import { acceptedTally, type Replica, type State } from './state.ts';
+import { trafficScene } from './trafficScene.ts';
 import { versionsScene } from './versionsScene.ts';
 
 const DONE: SceneStyle = { label: '', colour: 'blue', glyph: '✓' };
@@ -46,5 +47,5 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
 export function scenes(state: State, host: Host): Scene[] {
   // Agent i first becomes primary in view i.
   const mayDiffer = state.replicas.some((_, agent) => agent <= state.highestView && isMalicious(host, agent));
-  return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host)];
+  return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host), trafficScene(state, host)];
 }

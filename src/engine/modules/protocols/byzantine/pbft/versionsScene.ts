@@ -44,7 +44,7 @@ const MISSING_VOTE: SceneStyle = { label: '', colour: 'grey', isMissing: true };
 type Landmark = NonNullable<PlotScene['landmarks']>[number];
 
 export function versionsScene(state: State, host: Host): PlotScene {
-  const batch = readBatchVotes(state, host);
+  const batch = withoutCrashedVotes(readBatchVotes(state, host), host);
   const replicas = drawReplicas(batch, host);
   const quorumX = findQuorumX(host);
   const quorumLines = Object.values(VERSIONS).map(
@@ -77,6 +77,12 @@ export function versionsScene(state: State, host: Host): PlotScene {
       ...VERSION_NAMES.map((version) => labelVotes(batch, host, version)),
     ],
   };
+}
+
+/** A crashed replica cannot take part in the phases that remain, so its vote stands only for a batch that is executed. */
+function withoutCrashedVotes(batch: BatchVotes, { alive }: Host): BatchVotes {
+  if (batch.executed.length > 0) return batch;
+  return { ...batch, votes: batch.votes.map((votes, agent) => (alive[agent] ? votes : [])) };
 }
 
 /** A version turns blue once it is agreed, and the other grey. */

@@ -97,6 +97,7 @@ export function applyDecision(
   const { commitIndex, request } = decision;
   const waited = host.now - (participant.preparedAt.get(transaction) ?? host.now);
   state.longestDoubt = Math.max(state.longestDoubt, waited);
+  participant.latestDoubt = waited;
   participant.prepared.delete(transaction);
   participant.preparedAt.delete(transaction);
   markFinished(participant, transaction);

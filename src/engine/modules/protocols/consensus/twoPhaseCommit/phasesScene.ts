@@ -1,13 +1,18 @@
 // One transaction from left to right: the participants' votes meet at the coordinator, and its decision fans out
-// to the same participants. A message that a crashed agent never sent is a dashed arrow.
+// to the same participants. A message that a crashed agent never sent is a dashed arrow. A bar beside each participant
+// is its wait for the decision.
 
+import { formatQuantity } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { GraphLink, GraphNode, GraphScene, SceneStyle } from '../../../../contract/scene.ts';
+import type { Values } from './params.ts';
 import { COORDINATOR, nameAgent, type State } from './state.ts';
 
 const MAX_AGENTS = 25;
 /** With more agents, the arrows are thin. */
 const MAX_BOLD_AGENTS = 8;
+/** A full bar lasts at least this many timeouts. */
+const MIN_BAR_TIMEOUTS = 4;
 const [VOTES, HUB, OUTCOMES] = [0, 1, 2];
 
 const IDLE: SceneStyle = { label: '', colour: 'grey', pale: true };
@@ -18,6 +23,7 @@ const MISSING: SceneStyle = { label: '', colour: 'wrong' };
 const BLOCKED: SceneStyle = { label: 'Participant is blocked', colour: 'wrong' };
 const FREE: SceneStyle = { label: 'Participant can go on', colour: 'green' };
 const DECISION: SceneStyle = { label: '', colour: FREE.colour };
+const WAIT: SceneStyle = { label: 'Time in doubt', colour: 'ochre' };
 
 const LOOKS = {
   crashed: { style: IDLE, icon: 'cross' },
@@ -66,6 +72,22 @@ function readRow(state: State, host: Host, agent: number, transaction: number): 
   };
 }
 
+/** Compared runs share the clock, and no wait is longer than the run, so their bars have one scale. */
+function measureWait(
+  state: State,
+  { now }: Host,
+  values: Values,
+  { agent, vote, outcome }: Row,
+  transaction: number,
+): GraphNode['bar'] {
+  const { preparedAt, latestDoubt } = state.participants[agent];
+  const since = preparedAt.get(transaction);
+  const ended = vote === 'voted yes' && outcome === 'free' ? latestDoubt : 0;
+  const seconds = since === undefined ? ended : now - since;
+  const share = seconds / Math.max(now, MIN_BAR_TIMEOUTS * values.timeoutSeconds);
+  return { share, text: seconds > 0 ? formatQuantity(seconds, 's', 2) : '', style: WAIT };
+}
+
 const idOf = (group: number, agent: number): number => group * MAX_AGENTS + agent;
 
 function createNode(group: number, agent: number, state: Status): GraphNode {
@@ -96,7 +118,7 @@ function describeDecision({ participants, outcomes }: State, rows: Row[], transa
   return { text: transaction > 0 ? 'undecided (new transaction)' : 'undecided' };
 }
 
-export function phasesScenes(state: State, host: Host): GraphScene[] {
+export function phasesScenes(state: State, host: Host, values: Values): GraphScene[] {
   const { n, alive } = host;
   if (n < 2 || n > MAX_AGENTS) return [];
   const transaction = chooseTransaction(state, host);
@@ -105,7 +127,10 @@ export function phasesScenes(state: State, host: Host): GraphScene[] {
   const isDecided = state.participants[COORDINATOR].finished.has(transaction);
   const ownStatus = readVote(state, host, COORDINATOR, transaction) === 'voted no' ? 'voted no' : 'running';
   const voters = rows.map(({ agent, vote }) => createNode(VOTES, agent, vote));
-  const outcomes = rows.map(({ agent, outcome }) => createNode(OUTCOMES, agent, outcome));
+  const outcomes = rows.map((row) => ({
+    ...createNode(OUTCOMES, row.agent, row.outcome),
+    bar: measureWait(state, host, values, row, transaction),
+  }));
   return [
     {
       kind: 'graph',

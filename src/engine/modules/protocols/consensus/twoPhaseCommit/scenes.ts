@@ -2,6 +2,7 @@ import type { Host } from '../../../../contract/host.ts';
 import type { MatrixCell, Scene, SceneStyle } from '../../../../contract/scene.ts';
 import { agentRows, latestIndices } from '../../shared/agentRows.ts';
 import { timelineScenes } from '../../shared/replicatedLog/timeline.ts';
+import type { Values } from './params.ts';
 import { phasesScenes } from './phasesScene.ts';
 import { COORDINATOR, nameAgent, type State } from './state.ts';
 
@@ -33,7 +34,7 @@ const describeRule = ({ n, alive }: Host): string =>
   alive[COORDINATOR] ? `a commit needs every vote: ${n} of ${n}` : 'only the coordinator may commit or abort';
 
 /** How far each participant has got with the latest transactions. */
-export function scenes(state: State, host: Host): Scene[] {
+export function scenes(state: State, host: Host, values: Values): Scene[] {
   const transactions = latestIndices(state.nextTransaction, SHOWN_TRANSACTIONS);
   return [
     {
@@ -46,6 +47,6 @@ export function scenes(state: State, host: Host): Scene[] {
       })),
     },
     ...timelineScenes(state.timeline, host, describeRule(host), nameAgent),
-    ...phasesScenes(state, host),
+    ...phasesScenes(state, host, values),
   ];
 }

@@ -55,6 +55,8 @@ export interface Participant {
   /** For display: the commands that it has committed, without duplicates, and the aborts that it was told of. */
   distinctCommands: number;
   aborted: number;
+  /** For display: the seconds from its vote to the latest decision that reached it. */
+  latestDoubt: number;
   /** Whether the latest decision that it applied was an abort. */
   hasJustAborted: boolean;
   /** True from the loss of its disk until it has replayed the archive. */
@@ -128,6 +130,7 @@ export const createParticipant = (): Participant => ({
   sessions: new Map(),
   distinctCommands: 0,
   aborted: 0,
+  latestDoubt: 0,
   hasJustAborted: false,
   needsRestore: false,
   pendingRequests: new Map(),
