@@ -21,18 +21,18 @@ function wordMessages(finding: CardFinding): Wording {
   // With few sources, their number is rounded, and any other factor would be that of the rounding.
   const growth =
     factor === 'four times'
-      ? say`If ${named(all, 'all talk to all')}, doubling the group quadruples the messages.`
+      ? say`If ${named(all, 'all talk to all')}, doubling the group quadruples the messages: quadratic, not exponential.`
       : say`If ${named(all, 'all talk to all')}, the messages grow faster than the group.`;
   if (doublingFactor(all) <= 2) return finding.general;
   // A hub that bundles all news needs two messages for each agent.
   const failsToBundle = lastPoint(hub).mean > 4 * lastPoint(hub).at;
   const lead = findFinalLead(finding, gossip);
   if (lead && failsToBundle && !finding.hasOtherSettings)
-    return say`${growth} ${named(hub, 'The hub')} does not wait long enough to bundle them, so ${named(gossip, 'gossip')} wins from ${sizeOf(lead.from)} on.`;
+    return say`${growth} ${named(hub, 'The hub')} has no time to bundle them, so ${named(gossip, 'gossip')} wins from ${sizeOf(lead.from)} on.`;
   if (!endsAhead(hub, all) || finding.winner !== hub) return say`${growth} ${finding.contest}`;
   const waits = lastPoint(hub).metric(ELAPSED) > lastPoint(all).metric(ELAPSED);
   const doubles = factor === 'four times' && nameFactor(doublingFactor(hub)) === 'twice';
-  return say`${growth} With ${named(hub, 'a hub')} that bundles the news, ${doubles ? 'they only double' : 'there are fewer'}${waits && ', but everyone has to wait'}.`;
+  return say`${growth} With ${named(hub, 'a bundling hub')} ${doubles ? 'they only double' : 'there are fewer'}${waits && ', but all must wait'}.`;
 }
 
 function explainMessages({ designs: [hub, all, gossip] }: Finding): Evidence {
@@ -51,8 +51,7 @@ function noteMessages({ setting, value }: LiveRun, others: readonly LiveRun[]): 
   if (setting('protocol.id') === 'gossip') way = 'random pairs swap news';
   if (setting('topology.id') === 'star')
     way = isFewest ? 'the hub bundles the news' : 'all news goes by the hub';
-  if (others.length === 0 || !(isFewest || isMost)) return { text: capitalize(way) };
-  return { text: `${isMost ? 'Most' : 'Fewest'}: ${way}`, isBad: isMost };
+  return others.length > 0 && isMost ? { text: `Most: ${way}`, isBad: true } : { text: capitalize(way) };
 }
 
 export const talkExamples = defineExamples([

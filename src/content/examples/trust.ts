@@ -3,6 +3,7 @@ import { defineExamples } from './define.ts';
 import type { CauseNote, LiveRun } from './example.ts';
 import {
   type CardFinding,
+  type DesignPoint,
   type Evidence,
   type Finding,
   marked,
@@ -41,6 +42,17 @@ function wordTrust(finding: CardFinding): Wording {
   const [guarded, open] = finding.designs;
   const [withIt, without] = finding.designs.map((design) => findWithstood(design, solvesMost));
   if (withIt === undefined || without === undefined || withIt < without) return finding.general;
+  const trustsLiars = (point?: DesignPoint): boolean =>
+    point !== undefined &&
+    !finding.hasOtherSettings &&
+    point.metric(TRUST_IN_LIARS) - point.metric(TRUST_IN_HONEST) > CLEAR_GAP;
+  const { now } = guarded;
+  if (!solvesMost(now.mean)) {
+    const cause = trustsLiars(now) && ': the liars win the vote, and so earn the trust';
+    const bound =
+      withIt > 0 ? say`while at most ${marked(withIt, formatShare(withIt))} lie` : 'if nobody lies';
+    return say`If ${formatShare(now.at)} lie, a team with a ${named(guarded, 'quarantine')} solves ${Math.round(now.mean)}% of tasks${cause}. It solves most only ${bound}.`;
+  }
   const limit = say`solves most tasks ${withIt > 0 ? say`even if ${marked(withIt, formatShare(withIt))} lie` : 'only if nobody lies'}`;
   const breaking = open.points.find(({ at }) => at > without);
   if (withIt > without && breaking) {
@@ -52,9 +64,7 @@ function wordTrust(finding: CardFinding): Wording {
     return say`A team that ${tests}${named(guarded, 'shuts out liars')} ${limit}. ${rival} fails once ${spellShare(breaking.at)} of them lie.`;
   }
   const beyond = guarded.points.find(({ at }) => at > withIt && at > 0.5);
-  const trustsLiars = beyond && beyond.metric(TRUST_IN_LIARS) - beyond.metric(TRUST_IN_HONEST) > CLEAR_GAP;
-  const failure =
-    !finding.hasOtherSettings && trustsLiars && ' A majority of liars wins the vote, and so earns the trust.';
+  const failure = trustsLiars(beyond) && ' A majority of liars wins the vote, and so earns the trust.';
   return say`With or without ${named(guarded, 'quarantine')}, the team ${limit}.${failure}`;
 }
 

@@ -46,13 +46,16 @@ it('gossip says how each design slows down, and that broadcast is faster if it c
 it('talk says how fast the messages grow, and names gossip if the hub does not wait', async () => {
   const all = await listHeadlines('talk');
   expectClaims(all, [
-    [/quadruples the messages/, ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.4],
+    [
+      /quadruples the messages: quadratic, not exponential/,
+      ({ mean }) => Math.abs(mean(1, 32) / mean(1, 16) - 4) < 0.4,
+    ],
     [/they only double/, ({ mean }) => Math.abs(mean(0, 32) / mean(0, 16) - 2) < 0.2],
-    [/With a hub/, (said) => isLowest(said, 0)],
-    [/everyone has to wait/, ({ metric }) => metric(0, ELAPSED, 32) > metric(1, ELAPSED, 32)],
+    [/With a bundling hub/, (said) => isLowest(said, 0)],
+    [/all must wait/, ({ metric }) => metric(0, ELAPSED, 32) > metric(1, ELAPSED, 32)],
     [/faster than the group/, ({ mean }) => mean(1, 32) > 2 * mean(1, 16)],
     [
-      /not wait long enough/,
+      /no time to bundle/,
       ({ mean, meanWith }) => meanWith(0, { [BUNDLING]: 0.6 }) <= mean(0) && mean(0, 32) > 128,
     ],
     [/gossip wins from (\d+)/, (said, size) => isLowest(said, 2, size) && isLowest(said, 2, 32)],
@@ -60,7 +63,7 @@ it('talk says how fast the messages grow, and names gossip if the hub does not w
   for (const { at, mean } of select(all, { [BUNDLING]: 0.6, 'environment.own': 1 }))
     expect([mean(0), mean(1)]).toEqual([2 * (at - 1), at * (at - 1)]);
   expect(select(all, { agents: 16, [BUNDLING]: 0.001, 'environment.own': 1 })[0].text).toContain(
-    'long enough to bundle them, so gossip wins',
+    'no time to bundle them, so gossip wins',
   );
   for (const { metric } of all)
     expect(metric(0, 'world.bytes')).toBeGreaterThanOrEqual(metric(1, 'world.bytes'));

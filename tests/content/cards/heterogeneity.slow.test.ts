@@ -50,8 +50,15 @@ it('trust credits an answer key only where there is one, and needs it against a 
     [/plain majority vote fails once half/, ({ mean }) => mean(1, 0.4) > 50 && mean(1, 0.5) <= 50],
     [/tests its members/, (said) => checked(said) > 0],
     [/^With or without.* (\d+)% lie/, ({ mean }, percent) => mean(1, percent / 100) > 50],
-    [/earns the trust/, (said) => checked(said) < 1],
+    [/earns? the trust/, (said) => checked(said) < 1],
+    [
+      /only while at most (\d+)% lie/,
+      (said, percent) => holdsFor(said, 0, [0, percent / 100], (mean) => mean > 50),
+    ],
   ]);
+  // Where the team fails, the headline opens with that, and not with a setting at which it would succeed.
+  const [tried] = unaided.filter((said) => said.at === 0.6 && numberOf(said, 'population.skill') === 0.8);
+  expect(tried.text).toMatch(/^If 60% lie, a team with a quarantine solves 0% of tasks: the liars win/);
 });
 
 it('specialists names the team that solves more at each size', async () => {
