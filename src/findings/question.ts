@@ -5,7 +5,7 @@ import { inSentence } from '../analysis/studies/sweep/format.ts';
 import type { Shape } from '../content/examples/finding.ts';
 import type { Question } from '../content/examples/question.ts';
 import type { PlaygroundDocument } from '../content/schema/document.ts';
-import { runLabels } from '../document/lineup.ts';
+import { lineupOf } from '../document/lineup.ts';
 import { showsCurve } from '../document/presentation.ts';
 import { MAX_OPTIONS } from '../teaching/lessons/lesson.ts';
 import { type SimulatedCurve, simulatedCurves, subjectOf } from './curves/reading.ts';
@@ -62,18 +62,19 @@ export async function findQuestion(
   headline: RunHeadline,
 ): Promise<Question | undefined> {
   const { catalog } = runner;
-  const labels = runLabels(catalog, document);
+  const { labels, answer } = lineupOf(catalog, document);
   const ofSentence = headline.scores && askWinner(headline.scores, labels);
-  if (ofSentence || !showsCurve(document)) return ofSentence;
+  if ((ofSentence && !answer?.ask) || !showsCurve(document)) return ofSentence;
 
   const setup = withFurtherValues(await runner.setUp(document));
   const places = canState(setup) ? placeRuns(setup) : undefined;
-  const isContest = places?.some(({ line }) => line !== places[0].line);
-  // The headers of a sentence's runs show its scores, which need not be those of the curves.
-  if (!places || (isContest && !readsCurves(catalog, document))) return undefined;
+  if (!places) return ofSentence;
   const curves = simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'curve'));
-  const own = askOwnQuestion(setup, curves);
-  if (own || !isContest) return own ?? askShape(setup, curves);
+  const preferred = askOwnQuestion(setup, curves) ?? ofSentence;
+  if (preferred) return preferred;
+  if (places.every(({ line }) => line === places[0].line)) return askShape(setup, curves);
+  // The headers of a sentence's runs show its scores, which need not be those of the curves.
+  if (!readsCurves(catalog, document)) return undefined;
   const [{ at }] = places;
   const place = places.every((one) => one.at === at) ? wordPlace(subjectOf(setup), at) : undefined;
   return askWinner(scoreCurves(setup, curves, places), labels, place);

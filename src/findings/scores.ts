@@ -30,7 +30,7 @@ export interface Scores {
   /** Present if each run ended when a metric reached a level. */
   target?: { metric: string; level: number };
   /** Present if the runs are two designs that do equally well. The lack of a mark alone does not say so. */
-  isTied?: true;
+  isTied?: boolean;
   /** The current run, and then each pinned run. */
   runs: readonly Score[];
 }

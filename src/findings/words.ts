@@ -60,14 +60,18 @@ interface Card extends ExampleAnswer {
 }
 
 /** Undefined if the example has no words for these runs or this experiment. A kept run that is only a dot leaves them true. */
-function findCard(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Card | undefined {
+function findCard(
+  setup: ScalingSetup,
+  curves: readonly SimulatedCurve[],
+  part: 'word' | 'ask' = 'word',
+): Card | undefined {
   const { catalog, document, repeats } = setup;
   if (singlesOutRun(setup) || haveUnequalSizes(setup, curves)) return undefined;
   if (findComparedRow(document.display) && !findDrawnRow(catalog, document)) return undefined;
   const pinned = document.pinned.filter((_, i) => !repeats.some(({ index }) => index === i + 1));
   const { answer, order } = lineupOf(catalog, repeats.length > 0 ? { ...document, pinned } : document);
   const lacksDesign = curves.length <= (shareOneCurve(setup) ? 0 : pinned.length);
-  if (!answer?.word || !isOwnExperiment(setup) || lacksDesign) return undefined;
+  if (!answer?.[part] || !isOwnExperiment(setup) || lacksDesign) return undefined;
   const ordered =
     pinned.length > 0 && curves.length > 1
       ? order.map((run) => curves[run])
@@ -152,11 +156,12 @@ export function findMarks(
   return { named: namedSize(phrase), showsNoise: phrase.some(({ isAboutNoise }) => isAboutNoise) };
 }
 
-/** The card's own question. It is asked only where the card's own words answer it. */
+/** The card's own question. It names the example's settings, so it is asked under mild changes only. */
 export function askOwnQuestion(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Question | undefined {
-  const card = findCard(setup, curves);
-  if (!card?.ask || !wordFinding(setup, curves).isOwn) return undefined;
-  return card.ask(cardFindingOf(setup, card));
+  const card = findCard(setup, curves, 'ask');
+  if (!card?.ask || breaksDown(setup, curves)) return undefined;
+  const finding = cardFindingOf(setup, card);
+  return finding.hasOtherSettings || finding.noLead?.kind === 'unequal' ? undefined : card.ask(finding);
 }
 
 /** The card's own answer to “Why?”. It holds under mild changes only, since others can bring other causes. */

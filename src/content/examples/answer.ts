@@ -60,7 +60,7 @@ export interface ExampleAnswer {
   word?: (finding: CardFinding) => Wording | undefined;
   /** Answers “Why?”, in place of the cause that the modules declare for one curve's shape. */
   why?: (finding: Finding) => Evidence | undefined;
-  /** Beside `word`: what Ask first asks, where the derived question would be trivial. Undefined falls back on that. */
+  /** What Ask first asks, where the derived question would be trivial. Undefined falls back on that. */
   ask?: (finding: Finding) => Question | undefined;
   /** In place of `word`: a sentence for the Run tab alone. */
   state?: ResultStatement;

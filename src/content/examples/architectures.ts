@@ -1,4 +1,5 @@
 import { defineExamples } from './define.ts';
+import { askRange } from './question.ts';
 import type { Example } from './example.ts';
 import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
 import { handoffReview, relayScenario, teamView } from './teamSettings.ts';
@@ -72,13 +73,20 @@ export const architectureExamples: Example[] = defineExamples([
     title: 'Monolith and microservices',
     question: 'What do microservices cost in latency?',
     description:
-      'Both designs have the same machines and load. Each service adds a network call and a queue.',
+      'Both designs have the same machines and load. One is split into services that call each other.',
     asksAbout: 'architecture',
     summary:
       'On the same six machines and load balancer, microservices pay for network calls and a queue per service with higher latency.',
     answer: {
       source: 'point',
       metrics: ['environment.missed', 'architecture.load', ...LATENCY_PARTS],
+      ask: ({ designs: [split, whole] }) =>
+        askRange(
+          'A request takes how many times as long with microservices as in the monolith?',
+          split.now.mean / whole.now.mean,
+          [0.9, 1.1, 1.5, 3],
+          ' times',
+        ),
       state(...runs) {
         const missed = 'environment.missed';
         if (runs.some((run) => run.has(missed) && run.value(missed) >= NOTABLE_FAILURES))

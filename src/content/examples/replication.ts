@@ -1,6 +1,7 @@
 import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { askRange } from './question.ts';
 import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
 
 const quorum = { id: 'partial-quorum', periodSeconds: 0.5 };
@@ -37,6 +38,13 @@ export const replicationExamples: Example[] = defineExamples([
     answer: {
       source: 'point',
       state: describeStaleReads,
+      ask: ({ current: { now, setting } }) =>
+        askRange(
+          `If writes go to ${Number(setting('protocol.write'))} replicas and reads to ${Number(setting('protocol.read'))}, how many reads miss the latest write?`,
+          Math.round(now.mean),
+          [1, 15, 40],
+          '%',
+        ),
       // An operation that times out is never stale, so stale reads alone would hide what a crash does.
     },
     suggestion: 'raise Agents to 9.',

@@ -80,3 +80,39 @@ test('a phone keeps back what would help Your system', async ({ playground, page
   await playground.button('What would help?').click();
   await expect(page.getByRole('heading', { name: 'What would help?' })).toBeAttached();
 });
+
+test('Ask first asks, reveals, asks again and goes into a lesson', async ({ playground, page }) => {
+  const question = page.getByRole('group', {
+    name: 'At 8 clinicians, which does better on patients helped?',
+  });
+  const headline = page.locator('.playground-result[data-stale=false]');
+  await playground.open('playground?example=doctors');
+  await playground.click('Ask first');
+  // The tests share one tab, and so its switch.
+  try {
+    await expectOnlyQuestion(page);
+    await page.reload();
+    await expectOnlyQuestion(page);
+    await expect(page).toHaveURL(/#playground\?example=doctors$/);
+    await question.getByRole('button', { name: 'A Five opinions' }).click();
+    await expect(page.getByText('You chose A. The answer is B, One opinion.')).toBeVisible();
+    await expect(headline).toContainText('five opinions help');
+
+    await playground.click('Present');
+    await playground.button('Ask again').click();
+    await expect(question).toBeVisible();
+    await page.keyboard.press('PageDown');
+    await expect(headline).toBeVisible();
+    await playground.button('Exit').click();
+
+    await playground.click('Add to lesson');
+    await expect(page.getByText('The step asks: At 8 clinicians')).toBeVisible();
+    await page.keyboard.press('Escape');
+    await page.getByRole('link', { name: 'Examples', exact: true }).click();
+    await expect(page.getByRole('region', { name: 'Communication' })).toBeAttached();
+    await expect(page.locator('.gallery')).not.toContainText('four times the messages');
+  } finally {
+    await page.evaluate(() => sessionStorage.removeItem('murmuration.askFirst'));
+    await page.goto('about:blank');
+  }
+});

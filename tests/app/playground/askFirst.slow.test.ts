@@ -1,0 +1,84 @@
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { withQuestion } from '../../../src/app/lessons/store/askedStep.ts';
+import { openLink } from '../../../src/app/playground/files/store/editing.ts';
+import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
+import { hideAnswer, showAnswer } from '../../../src/app/playground/store/asking.ts';
+import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
+import { currentSettings, isAnswerHidden } from '../../../src/app/playground/store/state.ts';
+import { stageLink } from '../../../src/app/share/store/links.ts';
+import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
+import { exampleLink } from '../../../src/document/links/exampleLink.ts';
+import { catalog, findExample, tweak } from './tweaks.ts';
+import { stubWorkers } from './inThreadWorkers.ts';
+
+// The store of the user's work listens to the window as soon as it is imported.
+vi.hoisted(() => vi.stubGlobal('window', new EventTarget()));
+stubWorkers();
+
+async function openAsking(id: string): Promise<PlaygroundController> {
+  const controller = new PlaygroundController({ asksFirst: () => true });
+  onTestFinished(() => controller.close());
+  await openLink(controller, exampleLink(id));
+  return controller;
+}
+
+const settle = (controller: PlaygroundController) =>
+  new Promise<void>((resolve) => controller.afterEdits(resolve));
+
+it('opens an example hidden and paused at its start, and keeps that out of its link', async () => {
+  const controller = await openAsking('doctors');
+  expect(isAnswerHidden(controller.state)).toBe(true);
+  expect(controller.clock.time).toBe(0);
+  expect(stageLink({ playground: controller.state.document })).toBe(exampleLink('doctors'));
+  await controller.restart({ agents: 10 }, { play: true });
+  expect(isAnswerHidden(controller.state)).toBe(true);
+  expect(controller.clock.status.getState()).toMatchObject({ time: 0, playing: false });
+});
+
+it('leaves a shown answer shown through changes and Restore, until the next example', async () => {
+  const controller = await openAsking('raft');
+  showAnswer(controller);
+  await controller.restart({ agents: 7 });
+  await restoreExample(controller);
+  expect(isAnswerHidden(controller.state)).toBe(false);
+  await openLink(controller, exampleLink('talk'));
+  expect(isAnswerHidden(controller.state)).toBe(true);
+});
+
+it('asks again about the present settings, also one that was set during the run', async () => {
+  const controller = await openAsking('raft');
+  showAnswer(controller);
+  await settle(controller);
+  controller.clock.pause();
+  await controller.clock.seek(0.4);
+  await controller.send({ do: 'set', path: 'network.loss', value: 0.2 });
+  await controller.clock.seek(1);
+  const { document } = controller.state;
+  hideAnswer(controller);
+  await settle(controller);
+  expect(isAnswerHidden(controller.state)).toBe(true);
+  expect(controller.clock.time).toBeCloseTo(0.4);
+  expect(currentSettings(controller.state).network.loss).toBe(0.2);
+  expect(controller.state.document).toBe(document);
+});
+
+it('leaves Your system alone', async () => {
+  const controller = await openAsking('raft');
+  await controller.open(yourSystem);
+  hideAnswer(controller);
+  await settle(controller);
+  expect(isAnswerHidden(controller.state)).toBe(false);
+});
+
+it('gives a lesson’s step the question, the headline, the description and Try, unless that is applied', () => {
+  const { document, description, action } = findExample('talk');
+  const question = { prompt: 'Which?', options: ['This', 'That'], answer: 1 };
+  const toStep = (playground: typeof document) =>
+    withQuestion({ title: 'Talk', playground }, { question, headline: 'That one.' }, catalog);
+  expect(toStep(document)).toMatchObject({
+    text: description,
+    prediction: { ...question, explanation: 'That one.', picture: 'compare' },
+    action: { label: 'Let the hub wait only 1 ms', set: action?.set },
+  });
+  expect(toStep(tweak(document, 'protocol.hubSeconds', 0.001)).action).toBeUndefined();
+});
