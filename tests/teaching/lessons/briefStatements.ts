@@ -61,8 +61,8 @@ export const briefStatements = {
     above(read('timeMisled', scoring), 1.5 * read('timeMisled', teamTalk.hub));
     below(read('timeMisled', { ...scoring, ...still }), read('timeMisled', scoring) / 3);
     above(read('timeGuesses', { [MODELS]: 'cheap' }), 2 * read('timeGuesses'));
-    below(read('output', score), 0.8 * read('output'));
-    above(read('output', { ...score, 'environment.fading': 0.7 }), 0.85 * read('output'));
+    below(read('output', scoring), 0.8 * read('output', teamTalk.hub));
+    above(read('output', { ...scoring, 'environment.fading': 0.7 }), 0.85 * read('output', teamTalk.hub));
     const unchecked = { 'environment.checks': false };
     above(read('output'), 1.05 * read('output', unchecked));
     above(read('timeMisled', unchecked), read('timeMisled'));

@@ -122,8 +122,13 @@ export const designATeam: BuiltInLesson = {
           goals: [solved(17), failed(21), cost(130)],
           hint: 'Notes go stale here. Which way of learning drops one soonest, and which models then find the new method? “Checks” help too.',
           explanation:
-            '“Switch” drops a stale note at once, and strong models soon find the new method. Checks stop the lies, and specialists save context. This assumes that the counts of “Keep score” fade by only 10%. At 70%, it solves nearly as much.',
-          link: mapOf(fraudDesk, { ...solutions.fraudDesk, [RULE]: 'score' }, RULE, 'environment.fading'),
+            '“Switch” drops a stale note at once, and strong models soon find the new method. Checks stop the lies, and specialists save context. This assumes that the counts of “Keep score” fade by only 10%. At 70% and with a hub, it solves nearly as much.',
+          link: mapOf(
+            fraudDesk,
+            { ...solutions.fraudDesk, ...teamTalk.hub, [RULE]: 'score' },
+            RULE,
+            'environment.fading',
+          ),
           solution: { set: solutions.fraudDesk },
         },
         notes: 'It takes 32 strong specialists who switch and check, and who tell everyone or a hub.',
