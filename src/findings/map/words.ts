@@ -83,8 +83,8 @@ export function describeShades(map: DesignMap, hasHalfwayGap: boolean): string {
   if (shaded !== undefined && listFailing(map, shaded).length > 0)
     return `${basis}; grey: less work is served`;
   if (shaded !== undefined) return `${basis}; deeper is ${nameAdvantage(map)}`;
-  const hasGrey = cells.flat().some(({ verdict }) => verdict && verdict.kind !== 'winner');
-  if (hasGrey) return `${basis}; grey: no clear ${measure.isNeutral ? 'lead' : 'winner'}`;
+  const hasNoLead = cells.flat().some(({ verdict }) => verdict && verdict.kind !== 'winner');
+  if (hasNoLead) return `${basis}; hatched: no clear ${measure.isNeutral ? 'lead' : 'winner'}`;
   return `${basis}; deeper: a larger lead`;
 }
 
