@@ -35,23 +35,28 @@ describe('the ranking of changes', () => {
     expect(lineOf(causesOf(90, 89.5, { Liars: [44, 90], Remedy: [90, 44] }))).toBe('Biggest effect: Remedy');
   });
 
-  it('names the first design that has moved', () => {
-    const causes = contestOf({
-      Services: designOf(60, 60),
-      Monolith: designOf(30, 50),
-      Third: designOf(0, 55),
-    });
-    expect(lineOf(causes)).toBe('Biggest effect on Monolith: Crashes');
-  });
+  /** A design that Crashes has moved, beside a change that did nothing. */
+  const crashed = (before: Cell, now: Cell) =>
+    designOf(before, now, { Crashes: [now, before], Skew: [before, now] });
 
-  it('names the visitor’s own design if that has moved, although another has moved more', () => {
-    const causes = contestOf({ Gossip: designOf(60, 70), Broadcast: designOf(5, 90) });
-    expect(lineOf(causes)).toBe('Biggest effect on Gossip: Crashes');
+  it('names the design that has moved most', () => {
+    const causes = contestOf({ Services: crashed(60, 60), Monolith: crashed(30, 50), Third: crashed(0, 55) });
+    expect(lineOf(causes)).toBe('Biggest effect on Third: Crashes');
   });
 
   it('names no design that is called after the change', () => {
-    const causes = contestOf({ Crashes: designOf(30, 50), Ring: designOf(60, 60) });
+    const causes = contestOf({ Crashes: crashed(30, 50), Ring: crashed(60, 60) });
     expect(lineOf(causes)).toBe('Biggest effect: Crashes');
+  });
+
+  it('does not rank a single change', () => {
+    expect(lineOf(causesOf(99, 95))).toBe('');
+  });
+
+  it('calls a change harmless only if no design’s mean has moved', () => {
+    const contest = (now: Cell) => contestOf({ Monolith: designOf(30, 31), Services: designOf(1, now) });
+    expect(lineOf(contest(1))).toBe('Your change has no clear effect at 8 agents');
+    expect(lineOf(contest([1, 1, 1, 1, 1, 40]))).toBe('');
   });
 
   it('does not call a change harmless whose trials are missing', () => {
@@ -74,8 +79,7 @@ describe('the ranking of changes', () => {
 
   it('blames nothing for a gap that is slight or may be chance', () => {
     expect(lineOf(causesOf(90, 89))).toBe('Your change has no clear effect at 8 agents');
-    expect(lineOf(causesOf(50, [10, 80]))).toBe('Your change has no clear effect at 8 agents');
-    expect(lineOf(causesOf(99, 95))).toBe('Biggest effect: Crashes');
+    expect(lineOf(causesOf(50, [10, 80]))).toBe('');
   });
 
   it('ranks by the runs that finish, since the mean of those would call a partition a help', () => {

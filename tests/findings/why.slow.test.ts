@@ -61,7 +61,7 @@ describe.each([
     const causes = (await findCauses(runner, setup))!;
     const effects = await runFactorial(document);
     const first = setup.changes[effects.indexOf(Math.max(...effects))];
-    expect(causes.changes[0].change).toBe(first);
+    expect(causes.designs[0].changes[0].change).toBe(first);
     const idle = causes.changes.find(({ change }) => change.label.toLowerCase().startsWith(fault));
     expect(idle?.isClear).toBe(false);
   });
@@ -120,9 +120,13 @@ describe('a card with a change beyond its controls', () => {
 
 it('names the design that a change has moved, although it is not the first', async () => {
   const { document } = findExample('hot-service');
-  expect(await lineOf(tweak(document, 'architecture.machineMemory', 32))).toMatch(
-    /^Biggest effect on Monolith: Memory/,
-  );
+  expect(
+    await lineOf(tweak(tweak(document, 'architecture.machineMemory', 32), 'network.loss', 0.001)),
+  ).toMatch(/^Biggest effect on Monolith: Memory/);
+});
+
+it('does not call crashes harmless that raise one design’s misses sixfold', async () => {
+  expect(await lineOf(addFault(findExample('services').document, 'crash'))).not.toContain('no clear effect');
 });
 
 it('ranks longer opinions above a harmless latency, and offers to undo them', async () => {

@@ -1,16 +1,14 @@
 import { expect, test } from './fixture.ts';
 
-test('a headline from a curve says that it leaves out a crash, until that is undone', async ({
-  playground,
-  page,
-}) => {
+test('a headline is about a crash, until that is undone', async ({ playground, page }) => {
   const headline = page.locator('.playground-result');
   await playground.openExample('hot-service');
   await playground.inspect(6);
   await playground.click('Crash');
-  await expect(headline).toContainText(/to keep up.*\(had you not acted\)/);
+  await expect(headline).toContainText(/requests missed .* your crash/);
   await playground.click('Undo');
-  await expect(headline).not.toContainText('had you not acted');
+  await expect(headline).toContainText('to keep up');
+  await expect(page.locator('.curve-finding')).toHaveCount(0);
 });
 
 test('a switch that restarts does so when it is switched off too', async ({ playground, page }) => {

@@ -25,7 +25,7 @@ test('the headline follows a setting and not the playhead, and keeps its height'
   await expect(headline).toHaveText(shipped);
 });
 
-test('after a crash the headline stays, and a lone run gives its figure before and now', async ({
+test('after a crash the headline gives its effect, and the finding moves to the curve', async ({
   playground,
   page,
 }) => {
@@ -35,9 +35,11 @@ test('after a crash the headline stays, and a lone run gives its figure before a
   const shipped = await headline.innerText();
   await page.getByRole('button', { name: /crash the leader/i }).click();
   await expect(page.getByText(/ now \(.+ before the crash\)/)).toBeVisible();
-  await expect(headline).toHaveText(`${shipped} (had you not acted)`);
+  await expect(headline).toHaveText(/time without a leader is \d+ ms with your crash, and \d+ ms without\.$/);
+  await expect(page.locator('.curve-finding')).toHaveText(shipped);
+  await expect(page.locator('.small-curve')).toContainText(/without your crash/i);
   await playground.click('Why?');
-  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('measured without your actions');
+  await expect(page.getByRole('group', { name: 'Why?' })).toContainText('measured without your crash');
 });
 
 test('a run that a crash has stalled says so in place of the headline', async ({ playground, page }) => {

@@ -39,7 +39,7 @@ test('after a partition, the headline is about the run on screen', async ({ play
   await expect(headlineOf(page)).toContainText('reaches all 200 agents');
   await playground.click('Partition the network');
   await expect(headlineOf(page)).toContainText('this run');
-  await expect(headlineOf(page)).not.toContainText(/all 200|had you not/);
+  await expect(headlineOf(page)).not.toContainText('all 200');
 });
 
 test('Try plays the crash again while the leader has no successor', async ({ playground, page }) => {

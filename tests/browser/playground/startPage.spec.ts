@@ -86,7 +86,7 @@ test('a stored link keeps the new picture that came with its obstacle', { tag: '
   await expect(page.getByText('a new start, to show crashes')).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Crashes: on' })).toBeVisible();
   await expect(playground.button('Why?')).toBeVisible();
-  await expect(page.getByText('had you not acted')).toHaveCount(0);
+  await expect(page.getByText(/without your action/i)).toHaveCount(0);
 });
 
 test('Try shows one obstacle at a time, and ends at the tour', async ({ playground, page }) => {

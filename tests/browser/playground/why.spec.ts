@@ -99,7 +99,7 @@ test('the panel is on a slide, and is a tab on a phone', { tag: '@all' }, async 
   await expect(causesOf(page)).toHaveCount(0);
 });
 
-test('a card keeps its words after a change, and the line leads to each design’s results', async ({
+test('a card keeps its words after a single change, and Why? gives each design’s results', async ({
   playground,
   page,
 }) => {
@@ -107,16 +107,15 @@ test('a card keeps its words after a change, and the line leads to each design�
   const picture = await playground.view.boundingBox();
   await playground.field('Memory per machine').fill('32');
   await playground.field('Memory per machine').press('Enter');
-  const line = page.locator('.playground-cause');
-  await expect(line).toHaveText('Biggest effect on Monolith: Memory per machine 32 GB · Why?');
   await expect(page.locator('.playground-result')).toContainText(/^A monolith needs only .* because/);
   expect(await playground.view.boundingBox()).toEqual(picture);
-  await line.getByRole('button').click();
+  await playground.click('Why?');
   await expectRows(page, [
     /MicroservicesMonolith$/,
     /^Before your changes[\d.]+% \(wins\)\d+%$/,
     /no clear effect[\d.]+%/,
   ]);
+  await expect(page.locator('.playground-cause')).toBeEmpty();
   expect(await findings(page)).toEqual([]);
 });
 

@@ -34,7 +34,11 @@ const neutral: Measure = { ...throughput, label: 'Queue length', isNeutral: true
 describe('one design', () => {
   it.each<[Measure, Results, string]>([
     [success, [50, 53, 51], 'More agents make little difference to the success.'],
-    [throughput, [80, 20, 80, 20, 80], 'There is no clear trend: results range from 20 to 80.'],
+    [
+      throughput,
+      [80, 20, 80, 20, 80],
+      'There is no clear trend in the throughput over 1 to 16 agents: results range from 20 to 80.',
+    ],
     [success, [10, 50, 90, 91, 90], 'More agents help up to about 4, where the curve levels off near 90%.'],
     [
       success,
@@ -51,7 +55,11 @@ describe('one design', () => {
     ],
     [success, [90, 60, 30, 10, 11, 10], 'Going from 1 to 8 agents lowers the success from 90% to 10%.'],
     [time, [2, 4, 6, 6, 6], 'Going from 1 to 4 agents raises the time from 2 to 6.'],
-    [success, [50, 51, 70, 50, 49], 'There is no clear trend: results range from 49% to 70%.'],
+    [
+      success,
+      [50, 51, 70, 50, 49],
+      'There is no clear trend in the success over 1 to 16 agents: results range from 49% to 70%.',
+    ],
     [
       affected,
       [9, 9.1, 9],
