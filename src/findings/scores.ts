@@ -11,8 +11,8 @@ export interface Score {
   lack?: string;
   /** The work that the mean leaves out, if that is much: "79% of requests fail". */
   leftOut?: string;
-  /** The means, over the same runs, of the metrics that the measure is stated with. */
-  beside?: readonly { label: string; figure: string }[];
+  /** The means of the metrics that the same runs recorded, by their ids. */
+  means?: Readonly<Record<string, number>>;
   /** For the winner: "Faster", "Cheaper" or "Better", or among more than two "Fastest", "Cheapest" or "Best". */
   mark?: string;
 }
@@ -23,6 +23,8 @@ export interface Scores {
   unit: string;
   /** The metric that it is read from. */
   metric: string;
+  /** The ids of the metrics that the measure is stated with. */
+  beside?: readonly string[];
   /** The number of finished runs behind a mean. */
   seeds: number;
   /** When the means were taken, if that was at a deadline: "after 30 s". */

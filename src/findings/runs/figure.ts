@@ -23,7 +23,9 @@ export interface Figure {
   seeds: number;
   /** Each seed's own value, or NaN. */
   bySeed?: readonly number[];
-  /** The period that the value covers. Present for a rate, mean or percentile. */
+  /** The second at which its period begins: 0 for a total or a level, and NaN if that is unknown. */
+  from: number;
+  /** How that period was chosen. Present for a rate, mean or percentile. */
   span?: Span;
   /** True for a mean since the start that cannot leave out the time before a live change. */
   spansChange?: boolean;
@@ -31,7 +33,14 @@ export interface Figure {
   isStale: boolean;
 }
 
-export const missingFigure: Figure = { value: NaN, margin: NaN, count: NaN, seeds: 0, isStale: false };
+export const missingFigure: Figure = {
+  value: NaN,
+  margin: NaN,
+  count: NaN,
+  seeds: 0,
+  from: NaN,
+  isStale: false,
+};
 
 export interface SeedSource extends SampledRun {
   /** A live run's metrics at the playhead, which its latest sample can lag behind. */
@@ -49,7 +58,7 @@ export interface FigureOptions {
   seeds?: number;
 }
 
-interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'span' | 'spansChange'> {
+interface SeedReading extends Pick<Figure, 'value' | 'margin' | 'count' | 'from' | 'span' | 'spansChange'> {
   /** True for a percentage of counted samples. */
   isShare?: boolean;
 }
@@ -96,7 +105,7 @@ export function readSeed(
   });
   if (!window) {
     const latestSample = series.values[row * metrics.length + column];
-    return { ...missingFigure, value: current?.[column] ?? latestSample };
+    return { ...missingFigure, value: current?.[column] ?? latestSample, from: 0 };
   }
   // `from` is the row at which the window starts. `count`, `weight` and `sum` are running totals from time 0.
   const { value, from, span } = window.at(row);
@@ -106,6 +115,7 @@ export function readSeed(
   return {
     value,
     count,
+    from: from < 0 ? 0 : series.times[from],
     span,
     margin: batchMargin(window, from, row),
     isShare: metrics[column].unit === '%' && isCounted,
@@ -139,10 +149,10 @@ export function measureFigure(seeds: readonly SeedSource[], chart: string, optio
 
 /** The mean of one reading per seed. */
 export function combineReadings(readings: readonly SeedReading[]): Figure {
-  const [{ span, spansChange, isShare }] = readings;
+  const [{ from, span, spansChange, isShare }] = readings;
   const bySeed = readings.map(({ value }) => value);
   const count = readings.reduce((total, reading) => total + reading.count, 0);
-  const figure = { ...missingFigure, count, seeds: readings.length, bySeed, span, spansChange };
+  const figure = { ...missingFigure, count, seeds: readings.length, bySeed, from, span, spansChange };
 
   // A statistic over a window may be missing in some seeds. Any other value is needed from all of them.
   const values = bySeed.filter((value) => !Number.isNaN(value));

@@ -2,11 +2,12 @@
 import { greatest } from 'd3';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { contrastOf } from '../../document/givenLabels.ts';
+import { exampleOf } from '../../document/links/exampleLink.ts';
 import type { Catalog } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf } from '../../document/presentation.ts';
 import { formatReading } from '../../document/format.ts';
 import { nameDeadline } from '../moment.ts';
-import { markWinner, noteTie, type Scores } from '../scores.ts';
+import { markWinner, noteTie, type Score, type Scores } from '../scores.ts';
 import { leftOutIn, type SeedResults } from './results.ts';
 import { noteLeftOut } from '../../analysis/statistics/leftOut.ts';
 import { comparedBy } from '../../analysis/studies/scaling/experiment.ts';
@@ -33,6 +34,14 @@ function findQuotedChart(
   const countRuns = (chart?: string): number =>
     new Set(quotes.filter((quote) => quote.chart === chart).map(({ run }) => run)).size;
   return greatest([main, ...quotes.map(({ chart }) => chart)], countRuns);
+}
+
+/** Only of the metrics that the document or its example names, because the scores ship with the page. */
+function readMeans({ document, results }: Evidence, run: number): Score['means'] {
+  const { figures = [] } = document.display ?? {};
+  const ids = [...figures, ...(exampleOf(document)?.answer.metrics ?? []), ...(document.view.charts ?? [])];
+  const means = ids.map((id) => [id, results[run].read(chartOfRun(document, run, id)).value] as const);
+  return Object.fromEntries(means.filter(([, mean]) => Number.isFinite(mean)));
 }
 
 /** Undefined for a lone run, or unless every run has a value of that metric. */
@@ -74,6 +83,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
     runs: figures.map(({ value }, run) => ({
       figure: formatReading(value, unit),
       leftOut: noteLeftOut(judged[run]),
+      means: readMeans(evidence, run),
       mark: marks[run],
     })),
   };

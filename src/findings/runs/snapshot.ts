@@ -56,6 +56,8 @@ export interface Snapshot extends Pick<SnapshotInput, 'isProvisional'> {
   readEarlier(run: number, chart: string, time: number): Figure;
   /** The same figure since the start, the latest live change or a later time `from`, whatever the window. */
   readSoFar(run: number, chart: string, from?: number): Figure;
+  /** The same figure since the second `from`, across any change. Its own `from` tells whether the metric allows that. */
+  readFrom(run: number, chart: string, from: number): Figure;
   describe(run: number, chart: string): MetricInfo | undefined;
   /** What `read` has returned that the picture shows too. The feed follows any change, or one beyond `slack`. */
   counts: readonly { run: number; metric: string; value: number; slack?: number }[];
@@ -164,10 +166,26 @@ export function takeSnapshot(input: SnapshotInput, shown = new Map<string, Figur
     const seeds = seedsOf(run).map((seed) => ({ ...seed, current: undefined }));
     return measureFigure(seeds, chartOfRun(document, run, chart), { ...optionsOf(run), time: earlier });
   }
+  function readFrom(run: number, chart: string, from: number): Figure {
+    const options = { ...optionsOf(run), changes: from > 0 ? [from] : [], window: 0 };
+    return measureFigure(seedsOf(run), chartOfRun(document, run, chart), options);
+  }
   function readSoFar(run: number, chart: string, from?: number): Figure {
     const options = optionsOf(run);
     const changes = options.changes.concat(from ?? []).sort((a, b) => a - b);
     return measureFigure(seedsOf(run), chartOfRun(document, run, chart), { ...options, changes, window: 0 });
   }
-  return { document, time, horizon, isProvisional, runs, counts, read, readEarlier, readSoFar, describe };
+  return {
+    document,
+    time,
+    horizon,
+    isProvisional,
+    runs,
+    counts,
+    read,
+    readEarlier,
+    readSoFar,
+    readFrom,
+    describe,
+  };
 }

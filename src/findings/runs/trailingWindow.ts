@@ -154,7 +154,8 @@ export function trailingWindow(
     const value = isNoneServed(row) ? NaN : valueBetween(from, row);
     const span: Span = { seconds, widened: from < usualStart && !Number.isNaN(value) };
     if (from >= 0 && from === earliestStart) span.restarted = true;
-    return { value, from, span };
+    // The older samples that a widened window has found say nothing about an outage.
+    return { value, from: isNoneServed(row) ? usualStart : from, span };
   }
 
   return { at, count, weight, sum, canRestart, isPercentile: rank > 0 };

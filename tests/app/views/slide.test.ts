@@ -63,7 +63,7 @@ const makeHeader = (run: number): RunHeader => ({
     value: `${25 + run} s`,
     measure: 'until all know, on average',
     mark: run === 0 ? 'Better' : undefined,
-    live: '59% reached now',
+    beside: [{ label: 'Failed', value: '32%' }],
   },
   cause: { text: 'Shortcuts let it jump across', isBad: run > 0 },
 });
@@ -196,9 +196,9 @@ it.each([
       ),
     ),
   },
-])('$name has the result in the design’s colour, one mark and the live line', ({ page }) => {
+])('$name has the result in the design’s colour, one mark and the small figures', ({ page }) => {
   const boxes = listBoxes(page);
   expect(boxes.find(({ text }) => text === '25 s')?.fill).toBe(palette.runs[0]);
   expect(boxes.filter(({ text }) => text === 'Better')).toHaveLength(1);
-  expect(readText(page)).toContain('59% reached now');
+  expect(readText(page)).toContain('Failed 32%');
 });

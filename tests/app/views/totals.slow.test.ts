@@ -24,8 +24,12 @@ function open(id: string, time: number, commands: Command[] = []) {
   });
   const runs = peers.map(({ recording }) => ({ seeds: [{ ...recording, finished: false }] }));
   const snapshot = takeSnapshot({ document, runs, time, horizon: document.view.duration ?? time });
-  function draw(run: number, read: RunFigures['read'] | null = snapshot.read) {
-    const figures = read ? { run, runCount: peers.length, read } : undefined;
+  function draw(
+    run: number,
+    read: RunFigures['read'] | null = snapshot.read,
+    readMean?: RunFigures['readMean'],
+  ) {
+    const figures = read ? { run, runCount: peers.length, read, readMean } : undefined;
     const range = { from: 0, to: time };
     const context = { data: peers[run], peers, figures, palette, time, until: time, range, agent: -1 };
     const panels = overviewPanels(environmentPanels(context), PANE);
@@ -51,6 +55,16 @@ describe('totals under a scene', () => {
     const { panels, result } = draw(0);
     expect(panels).toHaveLength(1);
     for (const part of parts) expect(result.description).toContain(formatReading(part, 's'));
+  });
+
+  it('shows the means that stand above it, or says that it shows this run', () => {
+    const { snapshot, draw } = open('microservices', 18);
+    const describeWith = (readMean: RunFigures['readMean']) =>
+      draw(0, snapshot.read, readMean).result.description;
+    expect(describeWith(() => ({ value: 0.1, isStale: false }))).toMatch(
+      /goes, on average: Work 100.ms, Queues 100.ms/,
+    );
+    expect(describeWith(() => undefined)).toContain('goes in this run: Work');
   });
 
   it('draws compared runs on one scale', () => {

@@ -22,7 +22,7 @@ test('compared headers give the designs’ results and mark the winner, until a 
   await expect(page.locator('.playground-mark, .playground-live')).toHaveCount(0);
 });
 
-test('a mean at a deadline names it, beside the value of the run on screen', { tag: '@all' }, async ({
+test('a mean at a deadline names it, and has no second estimate beside it', { tag: '@all' }, async ({
   playground,
   page,
 }) => {
@@ -30,7 +30,7 @@ test('a mean at a deadline names it, beside the value of the run on screen', { t
   await playground.seek(0.5);
   const pane = page.locator('.playground-pane').first();
   await expect(pane.locator('.playground-number')).toHaveText(/^70% favourite picked, mean after 10\ss$/);
-  await expect(pane.locator('.playground-live')).toHaveText(/^\d+% so far$/);
+  await expect(pane.locator('.playground-live')).toHaveCount(0);
   await expect(page.getByText(/^Mean of 48 runs after 10\ss/)).toBeVisible();
 });
 

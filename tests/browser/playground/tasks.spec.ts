@@ -270,7 +270,7 @@ test('the curves of an epidemic are marked at the peaks that its panes state', {
       .allTextContents();
     const panes = playground.view.getByRole('region');
     expect(await panes.locator('.playground-live').allTextContents()).toEqual(
-      [full, half].map((peak) => `${peak} so far`),
+      [full, half].map((peak) => `This run: ${peak} so far`),
     );
   }).toPass({ timeout: 45_000 });
 });

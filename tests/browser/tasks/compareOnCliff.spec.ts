@@ -16,8 +16,8 @@ test('searching for the cliff opens SARSA beside Q-learning, and SARSA falls les
 
   const readFallRate = async (run: RegExp): Promise<number> => {
     const number = page.getByRole('region', { name: run }).locator('.playground-live');
-    await expect(number).toHaveText(/^[\d.]+%/);
-    return Number.parseFloat(String(await number.textContent()));
+    await expect(number).toHaveText(/^This run: [\d.]+%/);
+    return Number.parseFloat((await number.innerText()).replace('This run: ', ''));
   };
   await expect
     .poll(async () => (await readFallRate(/^Q-learning/)) - (await readFallRate(/^SARSA/)))

@@ -42,7 +42,7 @@ test('a phone’s page downloads as a whole slide, and plays on', async ({ playg
   const png = await readFile(await (await saved).path());
   expect([png.readUInt32BE(16), png.readUInt32BE(20)]).toEqual([1920, 1080]);
   expect(await readSlide(page)).toMatch(
-    /^Do a few shortcuts.*round a ring.*Small world Faster 25.s.*jump across.*reached now.*No shortcuts.*Informed.*Time until all know.*Simulated\. Agents: 100.*example=small-world-gossip$/,
+    /^Do a few shortcuts.*round a ring.*Small world Faster 25.s.*jump across.*No shortcuts.*Informed.*Time until all know.*Simulated\. Agents: 100.*example=small-world-gossip$/,
   );
   await expect(page.getByRole('button', { name: 'Pause', includeHidden: true })).toBeAttached();
 });

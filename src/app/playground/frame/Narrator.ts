@@ -9,7 +9,8 @@ import { useSource } from '../source.ts';
 import { useCauseNotes } from '../picture/CauseNote.tsx';
 import { useMetrics } from '../picture/PaneFigures.tsx';
 import { describeSinceAction } from '../picture/paneFigure.ts';
-import { describeHeader, describeProgress } from '../picture/scoreFigure.ts';
+import { describeLive, describeProgress } from '../picture/liveFigure.ts';
+import { describeHeader } from '../picture/scoreFigure.ts';
 import { listParts, wordParts } from '../picture/summary.ts';
 import { announcePlayground } from './store/announcements.ts';
 import { useShows } from '../host.ts';
@@ -37,7 +38,8 @@ export function Narrator({ isSilent }: { isSilent: boolean }): null {
       const cause = causes.at(run)?.text;
       const live = describeHeader(snapshot, run, metrics);
       const since = live.hasBefore ? describeSinceAction(snapshot, run, metrics[0]) : undefined;
-      const progress = live.hasBefore ? since?.text : describeProgress(snapshot, run, metrics);
+      const hidden = live.hasBefore ? since?.text : describeProgress(snapshot, run, metrics);
+      const progress = result ? describeLive(snapshot, run, metrics, scores?.scores)?.text : hidden;
       const own = listParts({ name, result, cause, live, progress, isEarly: since?.isEarly }, run);
       // The live figure of a run that is catching up is a dash.
       return snapshot.runs.at(run)?.isRecomputing ? own.filter(({ kind }) => kind !== 'live') : own;

@@ -1,5 +1,6 @@
 import { useLayoutEffect } from 'react';
 import { useStore } from 'zustand';
+import { buildsDesign } from '../../../content/schema/rows.ts';
 import { isRatedWorkflow } from '../../../document/customWorkflow.ts';
 import type { Scores } from '../../../findings/scores.ts';
 import { useController, usePlayground } from '../context.ts';
@@ -9,9 +10,10 @@ export const MEASURING = 'measuring';
 
 /** The results in the headers of compared runs. Undefined while those show live figures, as most lone runs' do. */
 export function useScores(): ShownScores | undefined {
-  const { scenario, pinned, view } = usePlayground('document');
-  // A lone workflow's few runs so far would seem to contradict its curve.
-  const isScored = pinned.length > 0 ? view.main === 'compare' : isRatedWorkflow(scenario);
+  const { scenario, pinned, view, display } = usePlayground('document');
+  // A lone workflow's or team's run so far would seem to contradict its curve.
+  const isScored =
+    pinned.length > 0 ? view.main === 'compare' : isRatedWorkflow(scenario) || buildsDesign(display);
   return useStore(scoreStoreOf(useController()), (shown) => (isScored ? shown : undefined));
 }
 

@@ -7,7 +7,7 @@ import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import type { RunHeader } from '../../views/export/draw/header.ts';
 import { usePlayground } from '../context.ts';
 import { CauseNote } from './CauseNote.tsx';
-import { FurtherFigures, useHeaders } from './PaneFigures.tsx';
+import { BesideFigures, useHeaders } from './PaneFigures.tsx';
 import { buildsDesign } from '../../../content/schema/rows.ts';
 
 /** A run without a name of its own is named after its main module. */
@@ -34,7 +34,7 @@ export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
       {!isOnlyDesign && <span className="playground-run-name">{runName}</span>}
       <LargeFigure figure={figure} />
       <div className="playground-lone-figures">
-        <FurtherFigures run={0} header={figure} />
+        <BesideFigures header={figure} />
       </div>
       <CauseNote run={0} />
     </div>

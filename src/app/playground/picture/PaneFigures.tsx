@@ -1,12 +1,10 @@
 import { type ReactNode, useState } from 'react';
 import type { MetricInfo } from '../../../engine/contract/frame.ts';
 import { runsOf } from '../../../document/designs.ts';
-import { mainFigureOf } from '../../../document/presentation.ts';
 import { chartMetric } from '../../../findings/runs/chartMetric.ts';
-import { formatQuantity } from '../../common/format.ts';
 import { LargeFigure } from '../../views/drawing/LargeFigure.tsx';
-import { useCharts, useRunNotes, useOptionalSession, usePlayground } from '../context.ts';
-import { useHeadlineMetric } from '../headline/useHeadlineMetric.ts';
+import { useRunNotes, useOptionalSession, usePlayground } from '../context.ts';
+import { useFigureCharts } from '../headline/useHeadlineMetric.ts';
 import { useScores } from '../headline/useScores.ts';
 import { useSnapshot } from '../headline/useSnapshot.ts';
 import { keyOf } from '../store/offScreen.ts';
@@ -22,14 +20,14 @@ interface PaneFiguresProps {
   saidMeasure?: string;
 }
 
-/** The headline's measure, the example's main figure, and those of the charts. The first is the main one. */
-export function useMetrics(): MetricInfo[] {
+/** Those of `charts` that the run has. */
+function useMetricsOf(charts: readonly string[]): MetricInfo[] {
   const metrics = useOptionalSession()?.data.recording.metrics ?? [];
-  const mainFigure = mainFigureOf(usePlayground('document'));
-  const charts = useCharts();
-  const candidates = [useHeadlineMetric(), mainFigure, ...charts].filter((chart) => chart !== undefined);
-  return candidates.flatMap((chart) => chartMetric(metrics, chart) ?? []);
+  return charts.flatMap((chart) => chartMetric(metrics, chart) ?? []);
 }
+
+/** The first is the main one. */
+export const useMetrics = (): MetricInfo[] => useMetricsOf(useFigureCharts());
 
 /** Reads the header of any run. */
 export function useHeaders(): (run: number) => PaneFigure | undefined {
@@ -37,12 +35,17 @@ export function useHeaders(): (run: number) => PaneFigure | undefined {
   const metrics = useMetrics();
   const scores = useScores();
   const document = usePlayground('document');
+  const further = useMetricsOf([
+    ...new Set([...(document.display?.figures ?? []), ...(scores?.scores?.beside ?? [])]),
+  ]);
   const lacks = usePlayground('rowLacks');
   return (run) => {
     const spec = document.comparison && runsOf(document).at(run);
     const lack = spec && lacks[keyOf(spec)];
     if (lack) return describeLack(lack);
-    return snapshot && metrics.length > 0 ? describeHeader(snapshot, run, metrics, scores) : undefined;
+    return snapshot && metrics.length > 0
+      ? describeHeader(snapshot, run, metrics, scores, further)
+      : undefined;
   };
 }
 
@@ -55,46 +58,18 @@ export function useRules(): readonly (string | undefined)[] {
 
 /** A run that is catching up has no live value for a moment, so its header keeps the last one. */
 function useSteadyHeader(header: PaneFigure | undefined, isCatchingUp = false): PaneFigure | undefined {
-  const [last, setLast] = useState<Pick<PaneFigure, 'value' | 'live'>>();
-  if (!header) return undefined;
-  const { value, live } = header;
-  if (!isCatchingUp) {
-    if (last?.value !== value || last.live !== live) setLast({ value, live });
-    return header;
-  }
-  // With a live line, the large figure is the design's result, which does not depend on the run.
-  if (live !== undefined) return { ...header, live: last?.live ?? '' };
-  return { ...header, value: last && last.live === undefined ? last.value : value, isStale: true };
+  const [last, setLast] = useState<string>();
+  const value = header?.isResult ? undefined : header?.value;
+  if (!isCatchingUp && last !== value) setLast(value);
+  return header && value && isCatchingUp ? { ...header, value: last ?? value, isStale: true } : header;
 }
 
-/** The figures that the document wants beside a run's large one. */
-export function FurtherFigures({ run, header }: { run: number; header?: PaneFigure }): ReactNode {
-  const metrics = useOptionalSession()?.data.recording.metrics ?? [];
-  const snapshot = useSnapshot();
-  const isCatchingUp = snapshot?.runs.at(run)?.isRecomputing;
-  const { figures = [], labels = {} } = usePlayground('document').display ?? {};
-  return (header?.isLack ? [] : figures)
-    .flatMap((figure) => metrics.filter(({ id }) => id === figure && id !== header?.liveMetric))
-    .map(({ id, label, unit, help }) => {
-      const { value = NaN, isStale } = snapshot?.read(run, id) ?? {};
-      return (
-        <p key={id} title={help}>
-          {labels[id] ?? label}{' '}
-          <strong data-stale={isStale}>{formatQuantity(isCatchingUp ? NaN : value, unit, 2)}</strong>
-        </p>
-      );
-    });
-}
-
-/** The figures that were measured with a compared run's result, and so agree with its curves. */
-function BesideFigures({ run }: { run: number }): ReactNode {
-  const shown = useScores();
-  return shown?.scores?.runs.at(run)?.beside?.map(({ label, figure }) => (
-    <p key={label}>
-      {label} <strong data-stale={shown.isStale}>{figure}</strong>
+export const BesideFigures = ({ header }: { header?: PaneFigure }): ReactNode =>
+  header?.beside?.map(({ label, value, help }) => (
+    <p key={label} title={help}>
+      {label} <strong data-stale={header.isStale}>{value}</strong>
     </p>
   ));
-}
 
 /** A compared run's header after its name: the large figure, its notes, and the figures that decide the comparison too. */
 export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
@@ -111,8 +86,7 @@ export function PaneFigures({ run, saidMeasure }: PaneFiguresProps): ReactNode {
       <div className="playground-figures">
         <CauseNote run={run} />
         {rule && <p>{rule}</p>}
-        <BesideFigures run={run} />
-        <FurtherFigures run={run} header={header} />
+        <BesideFigures header={header} />
       </div>
     </>
   );

@@ -9,12 +9,14 @@ import { mainFigureOf, RATE_PREFIX } from '../../../document/presentation.ts';
 import { findAction, nameAction } from '../../../document/settle.ts';
 import { countedNoun } from '../../../findings/runs/chartMetric.ts';
 import type { Figure } from '../../../findings/runs/figure.ts';
+import { readFigureSet } from '../../../findings/runs/figureSet.ts';
 import type { Snapshot } from '../../../findings/runs/snapshot.ts';
 import { defaultWindow } from '../../../findings/runs/trailingWindow.ts';
 import { capitalize, formatFigure, formatTime, isPlural } from '../../../document/format.ts';
+import { formatQuantity } from '../../common/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
-import { noteLeftOut, readLeftOut } from '../../../analysis/statistics/leftOut.ts';
+import { noteLeftOut } from '../../../analysis/statistics/leftOut.ts';
 
 /** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
 const TREND_TIMES = [0.6, 0.8, 1];
@@ -25,16 +27,34 @@ export interface PaneFigure extends HeaderFigure {
   hasBefore: boolean;
   /** When the value holds, as `measure` says it: "now" or "so far over 8 runs". Empty for a duration, which may be long over. */
   period?: string;
-  /** The id of the metric in the live line. */
-  liveMetric?: string;
+  /** The work that a live value leaves out, as `measure` says it: "79% of requests fail". */
+  leftOut?: string;
   /** The measure as a heading, without its basis. Absent if `measure` says why there is no figure. */
   title?: string;
-  /** It only says why the run's row in Compare has no figure. */
-  isLack?: boolean;
 }
 
 export const nameMetric = ({ display }: PlaygroundDocument, { id, short, label }: MetricInfo): string =>
   inSentence(display?.labels?.[id] ?? short ?? label);
+
+/** A name as it follows its figure: "25 s until all know", "6% of requests missed", "90% of runs recover". */
+export function nameAfterFigure(label: string, unit: string): string {
+  const name = inSentence(label).replace(/^(mean |average |time (?=until |to |per |in |without ))/, '');
+  if (unit === 'B') return name.replace(/^bytes /, '');
+  return unit === '%' && isPlural(name.split(' ')[0]) ? `of ${name.replace(' that ', ' ')}` : name;
+}
+
+/** The small figures of a header. `read` has the runs and the period of the large one, and no value for a metric that lacks them. */
+export const describeBeside = (
+  { display }: PlaygroundDocument,
+  metrics: readonly MetricInfo[],
+  read: (id: string) => number | undefined,
+): HeaderFigure['beside'] =>
+  metrics.flatMap(({ id, label, unit, help }) => {
+    const value = read(id);
+    return value === undefined
+      ? []
+      : { label: display?.labels?.[id] ?? label, value: formatQuantity(value, unit, 2), help };
+  });
 
 /** "1 entry lost", "1 committed command". A longer name stays as it is, since its verb may have to agree. */
 function nameOne(name: string): string {
@@ -57,10 +77,11 @@ function describePeriod(snapshot: Snapshot, run: number, { span }: Figure): stri
 /** The same in a few words. A share or a total is "so far", and a level is "now". */
 function namePeriod(
   { document, time, horizon }: Snapshot,
-  { span }: Figure,
+  { from, span, spansChange }: Figure,
   metric: MetricInfo,
   hasBefore: boolean,
 ): string {
+  if (spansChange) return 'so far, also before the change';
   // “So far” would claim that such a mean includes the work that the picture is still drawing.
   if (metric.sinceStartOnly && metric.period) return `over ${metric.period}`;
   if (!span) {
@@ -74,7 +95,7 @@ function namePeriod(
   if (!span.seconds) return span.restarted ? 'since the change' : 'so far';
   if (hasBefore || span.restarted || document.view.xAxis) return 'now';
   if (span.seconds >= time) return 'so far';
-  return `in the last ${formatTime(span.seconds, horizon).replace(' ', '\u00a0')}`;
+  return `in the last ${formatTime(span.widened ? time - from : span.seconds, horizon, span.widened ? 2 : undefined).replace(' ', '\u00a0')}`;
 }
 
 /**
@@ -137,11 +158,18 @@ function isOutOfAction(snapshot: Snapshot, run: number, { id }: MetricInfo, { sp
   return !hasRecentResults;
 }
 
-/** `run` is 0 for the current run. */
-export function describePaneFigure(snapshot: Snapshot, run: number, metric: MetricInfo): PaneFigure {
+/** A header of live figures: `metric` in large type, and the `further` ones beside it. `run` is 0 for the current run. */
+export function describePaneFigure(
+  snapshot: Snapshot,
+  run: number,
+  metric: MetricInfo,
+  further: readonly MetricInfo[] = [],
+  wanted = readFigure(snapshot, run, metric),
+): PaneFigure {
   const { document } = snapshot;
   const { scenario } = document.pinned[run - 1] ?? document;
-  const figure = readFigure(snapshot, run, metric);
+  const set = readFigureSet(snapshot, run, metric, wanted);
+  const figure = set.main;
   const isDown = isOutOfAction(snapshot, run, metric, figure);
   const isCatchingUp = snapshot.runs.at(run)?.isRecomputing;
   // Such a time, as "Time to full coverage", has no period, and its earlier reading only says when the user acted.
@@ -176,10 +204,8 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
   ];
   const isMissing = !isCatchingUp && (isDown || Number.isNaN(figure.value));
   const lack = figure.count > 0 ? 'too few results yet' : 'no result yet';
-  const reason = isDown ? 'every agent is down' : lack;
-  const leftOut = noteLeftOut({
-    leftOut: readLeftOut(metric.leavesOut, (id) => snapshot.read(run, id).value),
-  });
+  const leftOut = noteLeftOut(set);
+  const reason = isDown ? 'every agent is down' : leftOut ? `no result, since ${leftOut}` : lack;
   const measure = `${words.filter(Boolean).join(' ')}${leftOut ? `, but ${leftOut}` : ''}`;
   return {
     absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
@@ -190,5 +216,7 @@ export function describePaneFigure(snapshot: Snapshot, run: number, metric: Metr
     isStale: figure.isStale || Boolean(snapshot.isProvisional),
     hasBefore,
     period,
+    leftOut,
+    beside: describeBeside(document, further, (id) => (isCatchingUp ? NaN : set.readBeside(id)?.value)),
   };
 }

@@ -10,7 +10,7 @@ interface RunWords {
   cause?: string;
   /** The figure of the run on screen. */
   live?: PaneFigure;
-  /** What that figure hides: how far a race has got, or a mean's value since an action. */
+  /** Beside a result, the figure on the picture. Otherwise what `live` hides: how far a race has got, or a mean's value since an action. */
   progress?: string;
   isEarly?: SummaryPart['isEarly'];
 }
@@ -23,7 +23,7 @@ export function listParts(
   { name, result, cause, live, progress, isEarly }: RunWords,
   run: number,
 ): SummaryPart[] {
-  const liveText = result?.live ?? [live && wordFigure(live), progress].filter(Boolean).join(', ');
+  const liveText = [!result && live && wordFigure(live), progress].filter(Boolean).join(', ');
   const parts: (SummaryPart | undefined)[] = [
     result && {
       kind: 'result',

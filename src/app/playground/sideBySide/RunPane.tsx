@@ -10,6 +10,7 @@ import { exportSize, type GetFigure } from '../../views/export/draw/figure.ts';
 import { stackUnderInset } from '../../views/export/draw/inset.ts';
 import { hasOwnDesigns } from '../../../document/identity.ts';
 import { useController, usePlayground, useRunLabels, useRunNotes } from '../context.ts';
+import { LiveCaption } from '../picture/LiveCaption.tsx';
 import { PaneFigures } from '../picture/PaneFigures.tsx';
 import { RunHeading } from '../picture/RunHeading.tsx';
 import { needsNetwork, RunView } from '../picture/RunView.tsx';
@@ -114,7 +115,14 @@ export function RunPane(props: RunPaneProps): ReactNode {
     </>
   );
   return (
-    <Pane label={label} run={index} header={header} error={failure} isOutdated={isOutdated}>
+    <Pane
+      label={label}
+      run={index}
+      header={header}
+      caption={<LiveCaption run={index} />}
+      error={failure}
+      isOutdated={isOutdated}
+    >
       {session && <PanePicture {...props} {...{ session, label }} />}
     </Pane>
   );

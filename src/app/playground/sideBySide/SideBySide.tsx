@@ -44,11 +44,21 @@ interface PaneProps {
   error?: string | null;
   /** The picture is of an earlier setting, and is dimmed. */
   isOutdated?: boolean;
+  /** Stands at the foot of the picture. */
+  caption?: ReactNode;
   /** The picture, once the run has started. */
   children: ReactNode;
 }
 
-export function Pane({ label, run, header, error, isOutdated = false, children }: PaneProps): ReactNode {
+export function Pane({
+  label,
+  run,
+  header,
+  caption,
+  error,
+  isOutdated = false,
+  children,
+}: PaneProps): ReactNode {
   const shown = use(ShownRunContext) ?? run;
   const runStyle = useRunStyle();
   usePending(!error && (isOutdated || !children));
@@ -60,6 +70,7 @@ export function Pane({ label, run, header, error, isOutdated = false, children }
       </header>
       <div className="playground-pane-picture" data-stale={isOutdated}>
         {children || (!error && <p className="playground-hint">Starting…</p>)}
+        {caption}
       </div>
     </section>
   );

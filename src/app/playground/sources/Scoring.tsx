@@ -30,6 +30,7 @@ export function Scoring(): ReactNode {
   const hasCurves = useShows('curves');
   const hasAnswer = use(CurveFirstContext) || hasHeadline;
   const showsRuns = tabOf(document.view.main ?? 'network') === 'run';
-  if (!Scorer || !showsRuns || !hasAnswer || !hasCurves || hidesCharts || statesActions(document)) return null;
+  if (!Scorer || !showsRuns || !hasAnswer || !hasCurves || hidesCharts || statesActions(document))
+    return null;
   return <Scorer key={document.example} hasHeadline={hasHeadline} />;
 }

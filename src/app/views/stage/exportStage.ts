@@ -52,8 +52,8 @@ export function exportStage(stage: ShownStage, room?: Size): ExportableFigure {
       stage.paint(surface, plan);
       for (const [i, { header }] of plan.rows.entries()) {
         const { score, cost } = figures[i];
-        const live = [score?.live, cost && `${cost.value} ${cost.measure}`].filter(Boolean).join('; ');
-        const words = { run: runs[i].run, runName: runs[i].name, header: score && { ...score, live } };
+        const beside = cost && [{ label: '', value: `${cost.value} ${cost.measure}` }];
+        const words = { run: runs[i].run, runName: runs[i].name, header: score && { ...score, beside } };
         layOutHeaderLine(words, palette, header.width).draw(surface, header);
       }
     },

@@ -1,5 +1,6 @@
 /** A run's figures on the stage, which is the animated picture of a team: its score, its cost and its river. */
 import { sum } from 'd3';
+import { readFigureSet } from '../../../../findings/runs/figureSet.ts';
 import type { Snapshot } from '../../../../findings/runs/snapshot.ts';
 import { formatCount, formatNumber, formatQuantity, formatReading } from '../../../common/format.ts';
 import type { HeaderFigure } from '../../../views/drawing/LargeFigure.tsx';
@@ -70,16 +71,28 @@ function readScore(
   return { ...figure, measure, method: `${figure.method}.${interval}` };
 }
 
-function readCost(snapshot: Snapshot, run: number, id: string, read: ReadMetric): HeaderFigure | undefined {
-  const metric = snapshot.describe(run, id) ?? snapshot.describe(0, id);
-  if (!metric) return undefined;
+/** Of the runs and over the period of the score: their mean if that is one, and otherwise the run on screen's. */
+function readCost(
+  snapshot: Snapshot,
+  run: number,
+  [score, id]: readonly [string, string],
+  shown?: ShownScores,
+): HeaderFigure | undefined {
+  const [main, metric] = [score, id].map(
+    (chart) => snapshot.describe(run, chart) ?? snapshot.describe(0, chart),
+  );
+  if (!main || !metric) return undefined;
   const { unit, label, short = label, help } = metric;
-  const { value, isStale } = snapshot.read(run, id);
+  const { readBeside } = readFigureSet(snapshot, run, main, snapshot.read(run, score));
+  const isCatchingUp = snapshot.runs.at(run)?.isRecomputing;
+  const readLive: ReadMetric = (chart) => (isCatchingUp ? NaN : (readBeside(chart)?.value ?? NaN));
+  const read: ReadMetric = shown ? (chart) => shown.scores?.runs.at(run)?.means?.[chart] ?? NaN : readLive;
+  const value = read(id);
   return {
-    value: formatValue(id, snapshot.runs.at(run)?.isRecomputing ? NaN : value, unit),
+    value: formatValue(id, value, unit),
     measure: nounOf(id, short),
-    method: id === TOKENS && value > 0 ? `${help} ${describeTokens(read)}` : help,
-    isStale,
+    method: id === TOKENS && read(TOKEN_PARTS[0].metrics[0]) > 0 ? `${help} ${describeTokens(read)}` : help,
+    isStale: shown?.isStale ?? snapshot.read(run, id).isStale,
   };
 }
 
@@ -104,13 +117,13 @@ export function readFigures(
   const scored = readOutcomes(score, compared, run);
   const outcomes = scored ?? TASK_SCORES.map((id) => readOutcomes(id, compared, run)).find(Boolean);
   const figure = readScore(snapshot, run, score, scores);
-  const price = readCost(snapshot, run, cost, compared[run].read);
+  const price = readCost(snapshot, run, [score, cost], scores);
   const isPriceInTooltip = figure && price && !showsCost;
   return {
     score: isPriceInTooltip
       ? {
           ...figure,
-          method: `${figure.method}\n${price.value} ${price.measure} so far. ${price.method}`,
+          method: `${figure.method}\n${price.value} ${price.measure}. ${price.method}`,
         }
       : figure,
     cost: showsCost ? price : undefined,

@@ -45,6 +45,21 @@ function figuresSinceStart({ data, peers = [], time }: PanelContext): RunFigures
   };
 }
 
+/** Bars under a header of means are means of the same runs, or else say that they are not. */
+function chooseFigures(
+  context: PanelContext,
+  { label, bars }: SceneTotals,
+): { figures: RunFigures; title: string } {
+  const { figures } = context;
+  if (!figures) return { figures: figuresSinceStart(context), title: `${label}, since the start` };
+  const { readMean, run } = figures;
+  if (!readMean) return { figures, title: label };
+  if (bars.flat().some(({ metric }) => metric && !readMean(run, metric)))
+    return { figures, title: `${label} in this run` };
+  const read: RunFigures['read'] = (...args) => readMean(...args) ?? { value: NaN, isStale: false };
+  return { figures: { ...figures, read }, title: `${label}, on average` };
+}
+
 function readBars(
   context: PanelContext,
   { bars }: SceneTotals,
@@ -143,12 +158,11 @@ function drawBar(
 
 function drawTotals(surface: Surface, rect: Rect, context: PanelContext, totals: SceneTotals): DrawnPanel {
   const { palette } = context;
-  const figures = context.figures ?? figuresSinceStart(context);
+  const { figures, title } = chooseFigures(context, totals);
   // Compared runs share one scale.
   const comparedBars = range(figures.runCount).flatMap((run) => readBars(context, totals, figures, run));
   const bars = readBars(context, totals, figures, figures.run);
   const longest = Math.max(totals.minScale ?? 0, max([...bars, ...comparedBars], totalOf) ?? 0) || 1;
-  const title = context.figures ? totals.label : `${totals.label}, since the start`;
   writeWithin(surface, rect.width, title, rect.x, rect.y + TITLE_HEIGHT - 11, {
     ...TITLE_FONT,
     fill: palette.ink,

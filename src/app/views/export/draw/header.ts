@@ -11,7 +11,7 @@ import { layOutParagraph, type MarkSpan, type Paragraph, type Span, widerSpace }
 const NAME_FONT = { size: 15, bold: true };
 const VALUE_FONT = { size: 24, bold: true };
 const MEASURE_FONT = { size: 14 };
-const LIVE_FONT = { size: 13 };
+const BESIDE_FONT = { size: 13 };
 const MARK_FONT = { size: 13, bold: true };
 /** The piece of a run's line before its name. */
 const LINE = { length: 18, height: 4, gap: 7 };
@@ -23,8 +23,14 @@ export interface RunHeader {
   /** 0 is the current run. */
   run: number;
   runName: string;
-  /** The large figure after the name, with its measure, the winner's mark and the live line. */
-  header?: { value: string; measure: string; absence?: string; mark?: string; live?: string };
+  /** The large figure after the name, with its measure, the winner's mark and the small figures. */
+  header?: {
+    value: string;
+    measure: string;
+    absence?: string;
+    mark?: string;
+    beside?: readonly { label: string; value: string }[];
+  };
   cause?: CauseNote;
 }
 
@@ -38,17 +44,17 @@ export interface SharedMeasure {
   said: string;
 }
 
-type Part = 'name' | 'figure' | 'cause' | 'live';
+type Part = 'name' | 'figure' | 'cause' | 'beside';
 
 /** The parts of each line, from the lowest header to the narrowest. */
 const ARRANGEMENTS: readonly Part[][][] = [
-  [['name', 'figure', 'cause', 'live']],
+  [['name', 'figure', 'cause', 'beside']],
   [
     ['name', 'figure'],
-    ['cause', 'live'],
+    ['cause', 'beside'],
   ],
-  [['name'], ['figure'], ['cause', 'live']],
-  [['name'], ['figure'], ['cause'], ['live']],
+  [['name'], ['figure'], ['cause', 'beside']],
+  [['name'], ['figure'], ['cause'], ['beside']],
 ];
 
 function toLinePiece(palette: Palette, run: number): MarkSpan {
@@ -83,15 +89,16 @@ function toPill(text: string, fill: string, { paper }: Palette): MarkSpan {
 
 function listParts({ run, runName, header, cause }: RunHeader, palette: Palette): Record<Part, Span[]> {
   const fill = resolveColour(palette, runColour(run));
-  const { value = '', measure = '', absence, mark, live } = header ?? {};
+  const { value = '', measure = '', absence, mark, beside = [] } = header ?? {};
   const name = runName ? [toLinePiece(palette, run), { ...NAME_FONT, text: runName, fill }] : [];
   const number = absence ? [] : [{ ...VALUE_FONT, text: value, fill }, ...widerSpace(3)];
+  const small = beside.map((one) => `${one.label} ${one.value}`.trim()).join('; ');
   const causeColour = resolveColour(palette, cause?.isBad ? ORANGE : 'ink');
   return {
     name: mark ? [...name, ...widerSpace(5), toPill(mark, fill, palette)] : name,
     figure: header ? [...number, { ...MEASURE_FONT, text: absence ?? measure, fill: palette.ink }] : [],
     cause: cause ? [{ ...NAME_FONT, text: cause.text, fill: causeColour }] : [],
-    live: live ? [{ ...LIVE_FONT, text: live, fill: palette.soft }] : [],
+    beside: small ? [{ ...BESIDE_FONT, text: small, fill: palette.soft }] : [],
   };
 }
 
@@ -120,8 +127,10 @@ export function layOutCentredHeaders(
   width: number,
 ): Block[] {
   const blocks = headers.map((header) => {
-    const { name, figure, cause, live } = listParts(header, palette);
-    return stack([name, figure, cause, live].map((spans) => layOutParagraph(spans, width, MAX_LINES, true)));
+    const { name, figure, cause, beside } = listParts(header, palette);
+    return stack(
+      [name, figure, cause, beside].map((spans) => layOutParagraph(spans, width, MAX_LINES, true)),
+    );
   });
   const height = max(blocks, (block) => block.height) ?? 0;
   return blocks.map((block) => ({ ...block, height }));
@@ -135,9 +144,9 @@ export function layOutMeasure({ title, basis }: SharedMeasure, { ink, soft }: Pa
   return layOutParagraph(spans, width, MAX_LINES);
 }
 
-/** For a picture that keeps one line free. The live value goes first if that is too short. */
+/** For a picture that keeps one line free. The small figures go first if that is too short. */
 export function layOutHeaderLine(header: RunHeader, palette: Palette, width: number): Block {
   const parts = listParts(header, palette);
-  const whole = layOutParagraph(joinParts(parts, ['name', 'figure', 'live']), width);
+  const whole = layOutParagraph(joinParts(parts, ['name', 'figure', 'beside']), width);
   return whole.lineCount <= 1 ? whole : layOutParagraph(joinParts(parts, ['name', 'figure']), width, 1);
 }

@@ -28,7 +28,9 @@ export const compareFlows = <S extends FlowScene>(context: PanelContext, scene: 
 
 /** The figure on the page, or else that since the start. */
 export function readFigure({ figures, data, time }: PanelContext, metric: FullName): number {
-  const shown = figures?.read(figures.run, metric).value ?? NaN;
+  const shown = figures
+    ? (figures.readMean?.(figures.run, metric) ?? figures.read(figures.run, metric)).value
+    : NaN;
   return Number.isFinite(shown) ? shown : data.metricAt(metric, time) || 0;
 }
 

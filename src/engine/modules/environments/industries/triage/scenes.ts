@@ -40,7 +40,7 @@ const EMERGENCY = 1;
 const LESS_URGENT = 3;
 
 const MEAN_WAITS: SceneTotals = {
-  label: 'Mean wait so far in this run',
+  label: 'Mean wait so far',
   minScale: 30,
   bars: [
     [{ label: 'Emergency', colour: HIGH.colour, metric: 'environment.wait-2' }],

@@ -164,7 +164,8 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     unit: '%',
     help: 'Percentage of requests that failed, are overdue or have piled up, or were answered without an optional service.',
     better: 'less',
-    sinceStartOnly: true,
+    countsOverdue: true,
+    count: countDue,
     read: (state, host, values) =>
       unservedPercent({
         served: state.succeeded - state.degraded,
