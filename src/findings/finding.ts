@@ -8,7 +8,7 @@ import { findShapeOfRuns } from './shape.ts';
 
 /** A design's curve, with its name and colour. */
 export interface Line
-  extends Pick<ScalingCurve, 'points' | 'measurements'>,
+  extends Pick<ScalingCurve, 'points' | 'measurements' | 'threshold'>,
     Pick<DesignResult, 'label' | 'standIn' | 'isNamedBySetting' | 'colourIndex' | 'setting'> {
   /** The means of further metrics, against which causes are checked, and the work that each point leaves out. */
   samples: readonly Pick<MeasuredSample, 'at' | 'means' | 'leftOut'>[];

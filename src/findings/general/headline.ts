@@ -96,6 +96,8 @@ function isLoneBump({ shape: { peak } }: DesignResult, design: Design, { rules }
 
 /** Whether a line, as it is drawn, clearly goes far against its trend. A peak has one trend on each side. */
 function goesBack(line: DesignResult, design: Design, { rules }: Facts): boolean {
+  // Beyond a declared limit that nothing beats, the line may rise and fall.
+  if (design.threshold !== undefined && line.shape.bend === design.threshold) return false;
   const [low, high] = rangeOf(line);
   const turn = line.shape.peak ?? (gains(line) ? Infinity : -Infinity);
   // On either side of the turn, the point that is nearer to it should be the better one.

@@ -48,16 +48,16 @@ const widthOfForm = (form: Form): number => max(form, widthOfLine) ?? 0;
 
 /** From the fullest to the smallest: on one line or two, with ever less of the meaning, and last with a short label. */
 function listForms({ label, meaning }: Caption): Form[] {
-  const own = (width: number): Piece[] =>
-    label ? [{ text: truncate(label, width, { bold: true }), bold: true }] : [];
-  const meanings = meaning ? listShorterForms(meaning).map((text) => [{ text, bold: false }]) : [[]];
-  const arrange = (first: Piece[], second: Piece[]): Form[] =>
-    first.length > 0 && second.length > 0
-      ? [[[...first, ...second]], [first, second]]
-      : [[[...first, ...second]]];
+  function arrange(labelWidth: number, words: string): Form[] {
+    const own = { text: truncate(label, labelWidth, { bold: true }), bold: true };
+    const meant = { text: words, bold: false };
+    if (!label || !words) return [[[label ? own : meant]]];
+    return [[[{ ...own, text: `${own.text}:` }, meant]], [[own], [meant]]];
+  }
+  const meanings = listShorterForms(meaning);
   return [
-    ...meanings.flatMap((pieces) => arrange(own(MAX_LABEL_WIDTH), pieces)),
-    ...arrange(own(SHORT_LABEL_WIDTH), meanings[meanings.length - 1]),
+    ...meanings.flatMap((words) => arrange(MAX_LABEL_WIDTH, words)),
+    ...arrange(SHORT_LABEL_WIDTH, meanings[meanings.length - 1]),
   ];
 }
 

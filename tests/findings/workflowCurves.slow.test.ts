@@ -1,0 +1,47 @@
+import { expect, it } from 'vitest';
+import { plainText } from '../../src/content/examples/finding.ts';
+import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
+import { simulatedCurves } from '../../src/findings/curves/reading.ts';
+import { wordGeneral } from '../../src/findings/general/headline.ts';
+import { readFacts } from '../../src/findings/general/readFacts.ts';
+import { scalingStudies } from '../../src/findings/points/studies.ts';
+import { runnerFor } from '../../src/node/generate/headlines.ts';
+import { scenarioOf, to, workflowOf } from '../engine/modules/environments/workloads/workflow/helpers.ts';
+
+it.each([3, 4])(
+  'says at width %i that divided work gains nothing beyond three calls at once',
+  async (width) => {
+    const workflow = workflowOf({
+      Research: { copies: 'width', work: 'total', seconds: { per: { '1/width': 24 } }, next: to('Writer') },
+      Writer: { seconds: 20 },
+    });
+    const scenario = scenarioOf(workflow, width, { concurrency: 3 });
+    const document: PlaygroundDocument = {
+      scenario,
+      commands: [],
+      pinned: [],
+      view: { scaling: { seeds: 2 } },
+    };
+    const runner = runnerFor(document);
+    const setup = await runner.setUp(document);
+    expect(setup.axis.values.slice(0, 6)).toEqual([1, 2, 3, 4, 6, 8]);
+    const curves = simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'point'));
+    expect(plainText(wordGeneral(readFacts(setup, curves)).wording)).toContain('up to about 3');
+  },
+);
+
+it('plots the cost per success at every width, however many runs are wrong', async () => {
+  const workflow = workflowOf({ Worker: { copies: 'width', accuracy: 0.9, input: 1000 } });
+  const scaling = { measure: 'cost-per-success', from: 1, to: 8, steps: 4, seeds: 2 };
+  const document: PlaygroundDocument = {
+    scenario: scenarioOf(workflow, 4),
+    commands: [],
+    pinned: [],
+    view: { scaling },
+  };
+  const runner = runnerFor(document);
+  const setup = await runner.setUp(document);
+  const [{ points, failing }] = simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'point'));
+  expect(points.map(({ n }) => n)).toEqual([1, 2, 4, 8]);
+  expect(failing).toEqual([]);
+});
