@@ -13,7 +13,7 @@ export interface Score {
   leftOut?: string;
   /** The means of the metrics that the same runs recorded, by their ids. */
   means?: Readonly<Record<string, number>>;
-  /** For the winner: "Faster", "Cheaper" or "Better", or among more than two "Fastest", "Cheapest" or "Best". */
+  /** For the winner, such as "Faster" or "Fewer messages", or among more than two "Fastest" or "Fewest messages". */
   mark?: string;
 }
 
@@ -50,8 +50,16 @@ export function noteTie(designs: readonly Result[], rules: Rules): Pick<Scores, 
 }
 
 /** The mark of each design, from its result in each seed. Only a clear winner has one, and only if all have a result. */
-export function markWinner(designs: readonly Result[], rules: Rules, compared: Compared): Score['mark'][] {
+export function markWinner(
+  designs: readonly Result[],
+  rules: Rules,
+  compared: Compared,
+  metric?: string,
+): Score['mark'][] {
   const verdict = rules.isNeutral ? undefined : judgePoint(designs, rules);
-  const mark = nameLead(compared, rules)[designs.length > 2 ? 1 : 0];
+  // Fewer messages need not be cheaper, since they may carry more data.
+  const countsMessages = metric === 'world.sent' && rules.better === 'less';
+  const names = countsMessages ? ['Fewer messages', 'Fewest messages'] : nameLead(compared, rules);
+  const mark = names[designs.length > 2 ? 1 : 0];
   return designs.map((_, line) => (verdict?.kind === 'winner' && verdict.line === line ? mark : undefined));
 }

@@ -71,7 +71,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   // Runs that differ only along the curve's axis are one design, so none of them wins.
   const axis = document.view.scaling?.against ?? 'agents';
   const isContest = contrastOf(catalog, document).some((path) => path !== axis);
-  const marks = isContest ? markWinner(judged, rules, compared) : [];
+  const marks = isContest ? markWinner(judged, rules, compared, chart) : [];
   return {
     label,
     unit,

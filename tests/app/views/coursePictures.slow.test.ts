@@ -12,6 +12,10 @@ import { partsOf } from '../../../src/engine/open.ts';
 import { Session } from '../../../src/engine/session/session.ts';
 import { runsOf } from '../../../src/document/designs.ts';
 import { applySettings } from '../../../src/document/presentation.ts';
+import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
+import { placeRuns, scoreCurves } from '../../../src/findings/curves/scores.ts';
+import { scalingStudies } from '../../../src/findings/points/studies.ts';
+import { runnerFor } from '../../../src/node/generate/headlines.ts';
 import { experiment } from '../../content/examples/experiment.ts';
 import { findExample } from '../playground/tweaks.ts';
 
@@ -70,8 +74,17 @@ it.each([
   expect(drawn).toBe(data.recording.messages.count);
 });
 
+it('talk marks the design with the fewest messages as that, and not as the cheapest', async () => {
+  const { document } = findExample('talk');
+  const runner = runnerFor(document);
+  const setup = await runner.setUp(document);
+  const curves = simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'curve'));
+  const { runs } = scoreCurves(setup, curves, placeRuns(setup) ?? []);
+  expect(runs.map(({ mark }) => mark)).toEqual(['Fewest messages', undefined, undefined]);
+});
+
 describe('PBFT', () => {
-  it('draws its messages per command by phase, of which two grow with the square', () => {
+  it('draws its messages by phase, of which two grow with the square', () => {
     const [few, many] = [7, 14].map((agents) =>
       watch('pbft', 1, { set: { agents, 'faults.0.liars': 0 } })
         .scene('bars')

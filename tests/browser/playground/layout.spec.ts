@@ -206,7 +206,7 @@ test('a phone’s legend refits when More shows its remarks, and keeps its menu 
 
 test('a mark breaks no word of a name in a phone’s three columns', async ({ playground, page }) => {
   await playground.open('playground?example=talk');
-  const header = page.locator('.playground-pane header', { hasText: 'Cheapest' });
+  const header = page.locator('.playground-pane header', { hasText: 'Fewest messages' });
   for (const width of [390, 320]) {
     await page.setViewportSize({ width, height: 664 });
     await expect(page.locator('.playground-narrow')).toBeVisible();

@@ -25,10 +25,13 @@ export function ShowAnswer(): ReactNode {
   const { question, isStale } = useQuestion();
   const promptId = useId();
   function show(guess?: number): void {
-    // The pressed button goes.
-    focusMainView();
     showAnswer(controller);
     if (question && !isStale) showNotice({ id: NOTICE_ID, text: wordVerdict(question, guess) });
+  }
+  function choose(guess?: number): void {
+    // The pressed button goes.
+    focusMainView();
+    show(guess);
   }
   useEffect(() => dismissNotice(NOTICE_ID), []);
   const isPresenting = useStore(presentingStore);
@@ -45,11 +48,17 @@ export function ShowAnswer(): ReactNode {
       </p>
       <div>
         {question?.options.map((option, index) => (
-          <button key={index} type="button" className="button" disabled={isStale} onClick={() => show(index)}>
+          <button
+            key={index}
+            type="button"
+            className="button"
+            disabled={isStale}
+            onClick={() => choose(index)}
+          >
             <strong>{letterOf(index)}</strong> {option}
           </button>
         ))}
-        <button type="button" className={question ? 'link' : 'button primary'} onClick={() => show()}>
+        <button type="button" className={question ? 'link' : 'button primary'} onClick={() => choose()}>
           Show the answer
         </button>
       </div>

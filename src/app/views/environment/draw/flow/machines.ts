@@ -298,7 +298,7 @@ export const machinesLayout: FlowLayout<Scene> = {
     const capped = machines.find(lacksWorker);
     if (capped)
       legend.push({
-        label: `Limit: ${formatCount(capped.copies, 'worker')} a machine`,
+        label: `${capped.copies}-worker limit`,
         mark: 'line',
         colour: palette.ink,
       });

@@ -7,7 +7,7 @@ import type { GraphLink, GraphScene, SceneStyle } from '../../../../contract/sce
 const MAX_AGENTS = 64;
 const [MIDDLE, RING] = [0, 1];
 
-const NEWS: SceneStyle = { label: 'News sent; wider is more messages', colour: 'pink' };
+const NEWS: SceneStyle = { label: 'Traffic', colour: 'pink' };
 const INFORMED: SceneStyle = { label: 'Has all the news', colour: 'blue' };
 const WAITING: SceneStyle = { label: 'Lacks some', colour: 'grey' };
 

@@ -47,5 +47,5 @@ function phasesScene({ replicas, history }: State, host: Host): MatrixScene {
 export function scenes(state: State, host: Host): Scene[] {
   // Agent i first becomes primary in view i.
   const mayDiffer = state.replicas.some((_, agent) => agent <= state.highestView && isMalicious(host, agent));
-  return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host), trafficScene(state, host)];
+  return [mayDiffer ? versionsScene(state, host) : phasesScene(state, host), trafficScene(state)];
 }

@@ -1,10 +1,8 @@
-// Splits the messages per command by phase. The two phases in which all replicas tell all grow with the square of n.
+// Splits the messages by phase. The two phases in which all replicas tell all grow with the square of their number.
 
 import { formatNumber } from '../../../../contract/format.ts';
-import type { Host } from '../../../../contract/host.ts';
 import type { BarsScene } from '../../../../contract/scene.ts';
 import { sum } from '../../../../math/sum.ts';
-import { countRealCommands } from '../shared/replicationMetrics.ts';
 import { COMMIT, PRE_PREPARE, PREPARE } from './messages.ts';
 import type { State } from './state.ts';
 
@@ -14,23 +12,18 @@ const PHASES = [
   { label: 'Commit: all to all', kind: COMMIT },
 ];
 
-export function trafficScene(state: State, host: Host): BarsScene {
-  const commands = countRealCommands(state, host);
-  const total = sum(Array.from(state.sent));
-  const phases = PHASES.map(({ label, kind }) => ({ label, sent: state.sent[kind] }));
-  const rest = { label: 'Clients and repairs', sent: total - sum(phases.map(({ sent }) => sent)) };
+/** It shows totals, because the batches under way would inflate an early figure per command. */
+export function trafficScene({ sent }: State): BarsScene {
+  const total = sum(Array.from(sent));
+  const phases = PHASES.map(({ label, kind }) => ({ label, value: sent[kind] }));
+  const rest = { label: 'Clients and repairs', value: total - sum(phases.map(({ value }) => value)) };
   return {
     kind: 'bars',
-    label: 'Messages per command',
-    caption:
-      commands > 0 ? `${formatNumber(total / commands, 2)} so far in this run` : 'no command is done yet',
+    label: 'Messages by phase',
+    caption: `${formatNumber(total)} so far`,
     main: true,
     isFooter: true,
     yields: true,
-    bars: [...phases, rest].map(({ label, sent }) => ({
-      label,
-      value: commands > 0 ? Math.round(sent / commands) : NaN,
-      colour: 'pink',
-    })),
+    bars: [...phases, rest].map((bar) => ({ ...bar, colour: 'pink' })),
   };
 }

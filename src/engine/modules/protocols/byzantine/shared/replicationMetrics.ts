@@ -22,7 +22,7 @@ interface ReplicatedState {
   lastProgressAt: number;
 }
 
-export const countRealCommands = ({ history, executedRequests }: ReplicatedState, host: Host): number =>
+const countRealCommands = ({ history, executedRequests }: ReplicatedState, host: Host): number =>
   countCommands(history) - countApplied(executedRequests, adversaryClient(host));
 
 /** `messagesHelpSuffix` is appended to the help text of "Messages per command". */
