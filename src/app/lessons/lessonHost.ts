@@ -34,6 +34,7 @@ export function lessonHost({ title, controls, challenge, actions }: Step, phase:
     views: viewNames,
     curve: 'onRequest',
     hasShortcuts: phase !== 'concealed',
+    hidesWinner: phase === 'concealed',
   };
 }
 

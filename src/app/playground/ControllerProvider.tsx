@@ -10,14 +10,21 @@ import { isAnswerHidden } from './store/state.ts';
 
 interface ControllerProviderProps {
   controller: PlaygroundController;
+  hidesWinner?: boolean;
   children: ReactNode;
 }
 
 /** Gives its children a controller, and the colours and differing settings of that controller's runs. */
-export function ControllerProvider({ controller, children }: ControllerProviderProps): ReactNode {
+export function ControllerProvider({
+  controller,
+  hidesWinner,
+  children,
+}: ControllerProviderProps): ReactNode {
   const places = useStore(
     controller.store,
-    useShallow((state) => findShownColourPlaces(state.catalog, state.document, isAnswerHidden(state))),
+    useShallow((state) =>
+      findShownColourPlaces(state.catalog, state.document, hidesWinner === true || isAnswerHidden(state)),
+    ),
   );
   const listColumns = useCallback(
     async (varied: readonly string[]) => {

@@ -66,6 +66,8 @@ export interface Host {
   /** Replaces parts of the document's own source of answers, such as its curve. */
   source?: Partial<AnswerSource>;
   hasShortcuts: boolean;
+  /** Compared runs are all in ink, since teal marks the one that wins. */
+  hidesWinner?: boolean;
   /** Gives each view a tab of its own, as an embed's link asks. */
   hasTabPerView?: boolean;
   /** The host has its own column of text, so the window's width decides the shape, and Present adds no column. */
