@@ -89,9 +89,7 @@ export function LessonList({ problem }: { problem?: string }): ReactNode {
       <div className="lesson-page-heading">
         <div>
           <h1>Lessons</h1>
-          <p className="muted">
-            A course of six 50-minute classes, to teach or to take alone. Each tests one claim about scaling.
-          </p>
+          <p className="muted">Six 50-minute classes, to teach or to take alone. Each tests one claim.</p>
         </div>
         <CourseButton />
         <a className="button" href={`#${lessonLink(RESULTS_ID)}`}>

@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 import { group } from 'd3';
-import type { Step } from '../../../src/teaching/lessons/lesson.ts';
+import { isTextOnly, type Step } from '../../../src/teaching/lessons/lesson.ts';
 import { builtInLessons } from '../../../src/teaching/lessons/library/index.ts';
 import { lessonLink } from '../../../src/teaching/lessons/links.ts';
 import { questions } from '../../../src/content/questions/index.ts';
@@ -34,7 +34,8 @@ const goTo = (page: Page, link: string) =>
 async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<void>): Promise<void> {
   const { page } = app;
   const { title, prediction, challenge, playground, action } = step;
-  const hasSetupPicture = playground !== undefined || !prediction;
+  const hasPicture = !isTextOnly(step);
+  const hasSetupPicture = hasPicture && (playground !== undefined || !prediction);
   await waitForText(page, title, hasSetupPicture);
   if (hasSetupPicture) await inspect();
   if (prediction) {
@@ -46,8 +47,8 @@ async function playStep(app: LessonDriver, step: Step, inspect: () => Promise<vo
     ).toHaveCount(0);
     await page.getByRole('button', { name: /^Reveal( without answering)?$/ }).press('Enter');
     if (playground && playground.view.main !== 'scaling') await app.press('Skip to the result');
-    await waitForText(page, `Answer: ${prediction.options[prediction.answer]}`);
-    await inspect();
+    await waitForText(page, `Answer: ${prediction.options[prediction.answer]}`, hasPicture);
+    if (hasPicture) await inspect();
   }
   if (action) {
     await page.keyboard.press('PageDown');

@@ -144,12 +144,12 @@ const checks: Record<string, (checks: Checks) => void | Promise<void>> = {
     says('About 500 messages', acted(perCommand));
   },
   async 'class-3/quorum'({ meets }) {
-    for (const first of [0, 2, 4]) {
+    for (const first of [0, 3]) {
       expect(await meets({}, crash(0.6, ...range(first, first + 3)))).toEqual([false, true]);
       expect(await meets({}, crash(0.6, ...range(first, first + 4)))).toEqual([true, true]);
     }
     expect(await meets({}, crash(0.6, ...range(5)))).toEqual([true, false]);
-    expect(await meets({ agents: 7 }, crash(0.6, ...range(3)))).toEqual([false, true]);
+    expect(await meets({ agents: 8 }, crash(0.6, ...range(4)))).toEqual([true, true]);
   },
 
   'class-4/alone'({ shown, acted, says, answers }) {

@@ -6,7 +6,7 @@ import type { BuiltInLesson, Prediction, Step } from '../../lesson.ts';
 const VOTE_MINUTES = 5;
 
 const ROUTINE =
-  'Press Present, and use only Page Down. In each demonstration, let the room vote, persuade a neighbour and vote again. Page Down then shows the answer, performs the action, and moves on. At the first homework step, press Q for the students’ QR code.';
+  'Open the lesson and press Present. In each demonstration, let the room vote, persuade a neighbour and vote again. Press Page Down to run it, again for its action, and again to move on. End at the first homework step, where Q shows its QR code and Share has its link.';
 
 /** Progress and result files know a step by its id. */
 type ClassStep = Step & { id: string };

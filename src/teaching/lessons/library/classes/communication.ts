@@ -157,10 +157,10 @@ export const communicationClass = buildClass({
     },
     {
       id: 'quorum',
-      title: 'Stop eight servers',
-      text: 'This Raft cluster has eight servers. Stop it from committing with the fewest crashes. Leave the run paused, select a server and press Crash.',
+      title: 'Stop seven servers',
+      text: 'This Raft cluster has seven servers. Stop it from committing with the fewest crashes. Leave the run paused, select a server and press Crash.',
       ...fromExample('raft', {
-        changes: { agents: 8 },
+        changes: { agents: 7 },
         views: ['network', 'sequence', 'charts'],
         controls: [],
         actions: true,
@@ -172,13 +172,13 @@ export const communicationClass = buildClass({
           { label: 'Commits after 3 s', kind: 'metric', id: 'protocol.committed', since: 3, atMost: 0 },
           { label: 'Crashes', kind: 'action', id: 'crash', atMost: 4, secret: true },
         ],
-        hint: 'How many servers are a majority of eight? Reset undoes your crashes.',
-        explanation: 'Elections and commits need more than half of the servers, so half is not enough.',
+        hint: 'How many servers are a majority of seven? Reset undoes your crashes.',
+        explanation: 'Elections and commits need a majority, whether or not the leader is among the crashed.',
         solution: { commands: [0, 1, 2, 3].map((agent) => ({ time: 0.6, do: 'crash', agent })) },
       },
-      explain: 'Why is that the fewest? Is this cluster any safer than one of seven servers?',
+      explain: 'Why is that the fewest? Would an eighth server let the cluster survive more crashes?',
       notes:
-        'Four crashes stop it and three do not, because a quorum is five. Seven servers survive three crashes too, so the eighth adds only messages.',
+        'Four crashes stop it and three do not, because a quorum is four. Among eight servers it is five, so four crashes still stop them.',
     },
   ],
   modelAnswer:

@@ -25,14 +25,14 @@ export const differencesClass = buildClass({
         keepsPinned: true,
         winner: 'Generalists',
         views: ['compare', 'charts'],
-        view: { time: 0, pace: 100, scaling: { tile: false } },
+        view: { time: 0, pace: 100, window: 0, scaling: { tile: false } },
       }),
       controls: ['agents'],
       prediction: {
         prompt: 'Which team solves more tasks?',
         options: ['The specialists', 'The generalists', 'About the same'],
         answer: 1,
-        picture: 'compare',
+        picture: 'network',
         explanation:
           '“Generalists” win by 57% to 41%. Two parts often need the same skill, and then one goes to a specialist who is weak at it.',
       },
@@ -50,7 +50,7 @@ export const differencesClass = buildClass({
       id: 'records',
       minutes: 8,
       ...reuse(trust, 2, {
-        text: 'That lead agent knew each worker’s skill, which is rare. With “Skills unknown”, it is told nothing. It keeps a record of each worker’s results on each kind of part, and assigns the work by that.',
+        text: 'That team’s orchestrator knew each worker’s skill, which is rare. With “Skills unknown”, it is told nothing. It keeps a record of each worker’s results on each kind of part, and assigns the work by that.',
         notes:
           'Many expect it to stay behind. Ask how a new manager finds out who is good at what. Bidding relies on workers who report honestly, so what if they have interests of their own?',
       }),
@@ -66,7 +66,7 @@ export const differencesClass = buildClass({
           answer: 0,
           picture: 'network',
           explanation:
-            'A worker bears the whole cost of its effort, and gets only a seventh of the benefit, since the lead agent has a share too. So it learns to free ride.',
+            'A worker bears the whole cost of its effort, and gets only a seventh of the benefit, since the orchestrator has a share too. So it learns to free ride.',
         },
         notes:
           'Students know this from group projects. No agent is malicious, and the two teams have the same agents. Only the reward differs, so that is what to mend.',

@@ -18,7 +18,7 @@ export const failuresClass = buildClass({
       id: 'all-needed',
       title: 'More to go wrong',
       minutes: 10,
-      text: 'Every agent keeps a copy of the data, and all must confirm a request within a second. Each crashes about every 30 s, and takes about 2 s to restart. A group of “3 agents” answers 89% in time.',
+      text: 'Every agent keeps a copy of the data, and all must confirm a request within a second. Each crashes about every 30 s, and takes about 2 s to restart. A group of “3 agents” answers 89% in time. For comparison, a third group needs only a majority.',
       ...fromExample('more-failures', {
         changes: { agents: 25 },
         label: '25 agents',

@@ -18,10 +18,10 @@ export const moreAgentsClass = buildClass({
       id: 'divides',
       minutes: 10,
       ...reuse(teams, 1, {
-        // The end of the first task would give the answer away.
-        view: { time: 0 },
-        text: 'Start with the best case for a team: a task of five independent parts, and a sixth that combines them. A lead agent with three workers competes against a single agent. Both pay for their work in tokens.',
+        text: 'Start with the best case for a team: a task of five independent parts, and a sixth that combines them. An orchestrator and its three workers compete against a single agent. Both pay for their work in tokens.',
         prediction: {
+          // The result of the first task would give the answer away.
+          picture: 'network',
           explanation:
             '“Team” solves about 64% of the tasks against 42%, for 1.6 times the tokens. The model assumes that one agent sometimes overlooks a part, and that four rarely all miss the same one.',
         },
@@ -34,8 +34,8 @@ export const moreAgentsClass = buildClass({
       minutes: 10,
       ...reuse(teams, 2, {
         title: 'A chain of parts',
-        view: { time: 0 },
         prediction: {
+          picture: 'network',
           explanation:
             '“Single agent” solves about 61% against 28%. Nothing can run in parallel, and “Team” also fails when details are lost at a handoff.',
         },

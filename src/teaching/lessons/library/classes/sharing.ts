@@ -75,7 +75,7 @@ export const sharingClass = buildClass({
         keepsPinned: true,
         winner: 'Alone',
         views,
-        view: { time: 0, pace: 1, scaling },
+        view: { time: 0, pace: 1, window: 0, scaling },
       }),
       controls: ['environment.spread'],
       prediction: {
@@ -104,13 +104,15 @@ export const sharingClass = buildClass({
       ...playableExample('team-reward', {
         views,
         view: { time: 0, pace: 4, scaling },
+        display: { mainFigure: 'environment.stepsToLearn' },
       }),
       controls: ['population.concern'],
       prediction: {
         prompt: 'How many tries does it take with one team score?',
         options: ['About 10 as well', 'About 50', 'Over 300'],
         answer: 2,
-        picture: 'compare',
+        // The captions of the comparison would give the answer away.
+        picture: 'network',
         explanation:
           'About 460. An agent’s choice is one of 64 in the mean, so it can hardly tell whether that choice helped. This is the credit assignment problem.',
       },
