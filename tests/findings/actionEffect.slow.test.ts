@@ -1,15 +1,10 @@
 /** After an action, the headline gives the run's main figure with and without it. */
 import { expect, it } from 'vitest';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
-import { coverCommands } from '../../src/document/duration.ts';
-import { chartsOf, mainFigureOf } from '../../src/document/presentation.ts';
 import { remarkOnActions, statesActions } from '../../src/document/settle.ts';
 import type { Command } from '../../src/engine/contract/command.ts';
-import { stateActions } from '../../src/findings/headline.ts';
-import { partitionFrom } from '../../src/app/session/genericCommands.ts';
-import { durationOf } from '../../src/node/generate/demos.ts';
-import { runnerFor } from '../../src/node/generate/headlines.ts';
-import { catalog, findExample } from '../app/playground/tweaks.ts';
+import { headlineOf } from '../../src/node/generate/headlines.ts';
+import { findExample } from '../app/playground/tweaks.ts';
 
 const crash = (time: number, agent: number): Command => ({ time, do: 'crash', agent });
 
@@ -19,40 +14,29 @@ function act(id: string, ...commands: Command[]): PlaygroundDocument {
   return { ...document, commands, pinned: document.pinned.map((run) => ({ ...run, commands })) };
 }
 
-async function headlineOf(document: PlaygroundDocument): Promise<string | undefined> {
-  const charts = [mainFigureOf(document) ?? [], chartsOf(catalog, document)].flat();
-  const seconds = coverCommands(durationOf(document), document);
-  return (await stateActions(runnerFor(document), document, seconds, charts))?.text;
-}
+const textOf = async (document: PlaygroundDocument) => (await headlineOf(document)).text;
 
 it('does not say that the replicas agree while nothing commits', async () => {
   const document = act('pbft', crash(0.2, 1), crash(0.2, 2));
-  expect(await headlineOf(document)).toBe(
+  expect(await textOf(document)).toBe(
     'By the end of this run, the committed commands come to 1 with your crashes, and 69 without.',
   );
   expect(remarkOnActions(document)).toBe('without your crashes');
 });
 
 it('names the design that moved most, with the work that its time leaves out', async () => {
-  expect(await headlineOf(act('microservices', crash(6, 1)))).toMatch(
+  expect(await textOf(act('microservices', crash(6, 1)))).toMatch(
     /^By the end of this run, the mean latency for Microservices is [\d.]+ s with your crash, and \d+ ms without\. But \d\d% of requests fail or get no full answer, against 0%\.$/,
   );
 });
 
 it('says that a crash changed nothing, or no more than chance does', async () => {
-  expect(await headlineOf(act('raft', crash(0.3, 1)))).toMatch(/is 219 ms with and without your crash\.$/);
-  expect(await headlineOf(act('majority-vote', crash(120, 1)))).toMatch(/without, which may be chance\.$/);
-});
-
-it('says how far a run got that an action kept from its goal', async () => {
-  const partition = { ...partitionFrom(100, 0), time: 0 };
-  expect(await headlineOf(act('small-world-gossip', partition))).toMatch(
-    /agents reached for .* is \d\d?% with your action, and 100% without\.$/,
-  );
+  expect(await textOf(act('raft', crash(0.3, 1)))).toMatch(/is 219 ms with and without your crash\.$/);
+  expect(await textOf(act('majority-vote', crash(120, 1)))).toMatch(/without, which may be chance\.$/);
 });
 
 it('covers a crash of the leader past the end of the example', async () => {
-  expect(await headlineOf(act('raft', { ...crash(4, 0), role: 'leader' }))).toMatch(
+  expect(await textOf(act('raft', { ...crash(4, 0), role: 'leader' }))).toMatch(
     /is 4\d\d ms with your crash, and 219 ms without\.$/,
   );
 });

@@ -45,7 +45,7 @@ describe('the headline', { timeout: 120_000 }, () => {
     const cuts = [5, 6, 7].map((agent): Command => ({ time: 0.1, do: 'isolate', agent }));
     const { text, seeds } = await headlineOf(tweak(withCommands('scale-free-gossip', ...cuts), 'agents', 12));
     expect(seeds).toBe(1);
-    expect(text).toMatch(/coverage is 75%/);
+    expect(text).toMatch(/coverage is 75% with your actions, and 100% without/);
   });
 
   it('says how far a rumour gets in a divided network, and not how long the run was', async () => {
@@ -53,7 +53,7 @@ describe('the headline', { timeout: 120_000 }, () => {
     const { text } = await headlineOf(
       withCommands('small-world-gossip', { time: 0, do: 'partition', groups }),
     );
-    expect(text).toMatch(/ coverage is 50% in both runs\.$/);
+    expect(text).toMatch(/ is 50% with your action, and 100% without\.$/);
   });
 
   it('does not say that everyone is reached in a drawn network with an island', async () => {
@@ -65,10 +65,9 @@ describe('the headline', { timeout: 120_000 }, () => {
 
   it.each(['q-learning', 'shared-q-learning'])('of %s is about the run in an edited maze', async (id) => {
     const document = withCommands(id, { time: 0, do: 'place', cell: 17, value: 'wall' });
-    expect(isShipped(document)).toBe(false);
-    const { text, seeds, phrase } = await headlineOf(document);
-    expect({ seeds, phrase }).toEqual({ seeds: 1, phrase: undefined });
-    expect(text).toMatch(/^$|this run/);
+    const { text, seeds } = await headlineOf(document);
+    expect(seeds).toBe(1);
+    expect(text).toMatch(/^By the end of this run, .* your action/);
   });
 });
 
