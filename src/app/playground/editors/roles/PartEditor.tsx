@@ -44,9 +44,8 @@ export function PartEditor({ part, at, onClose }: PartEditorProps): ReactNode {
   useLayoutEffect(() => {
     if (!anchor.current || !panel.current) return undefined;
     panel.current.togglePopover(true);
-    panel.current
-      .querySelector<HTMLElement>('[aria-pressed="true"], :scope:not(:has([aria-pressed="true"])) button')
-      ?.focus();
+    const buttons = [...panel.current.querySelectorAll('button')];
+    (buttons.find(({ ariaPressed }) => ariaPressed === 'true') ?? buttons.at(0))?.focus();
     return placeOnDemand(anchor.current, panel.current, 'right');
   }, []);
   const names = Object.keys(edited.workflow.nodes).filter((name) => name === (part.node ?? name));
