@@ -126,7 +126,7 @@ it.each(sampled(cases, ({ name }) => name, 60))(
       );
 
       const [score] = scoreCurves(setup, simulatedCurves(setup, results), [{ line: 0, at: agents }]).runs;
-      const { means } = sampleAt(agents);
+      const means = score.means!;
       expect(score.mean).toBeCloseTo(output(agents), 9);
       expect([means['environment.failed'], means['environment.cost']].every(Number.isFinite)).toBe(true);
       const picture = readPicture({ ...document.scenario, agents }, means);

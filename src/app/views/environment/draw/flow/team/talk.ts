@@ -1,15 +1,16 @@
 /** Who talks to whom: the network's links and its recorded messages, inside the ring. */
-import { range } from 'd3';
+import { groups, range } from 'd3';
 import { degree, edgeCount, type Graph, listNeighbours } from '../../../../../../engine/contract/graph.ts';
 import { capitalize } from '../../../../../common/format.ts';
 import { atRest } from '../../../../drawing/draw/glide.ts';
 import { traceCourse } from '../../../../drawing/draw/marks.ts';
-import { drawComet } from '../../../../drawing/draw/shapes.ts';
-import { clamp, type Point } from '../../../../drawing/draw/surface.ts';
+import { drawComet, symbol } from '../../../../drawing/draw/shapes.ts';
+import { clamp, type PathBuilder, type Point, type Surface } from '../../../../drawing/draw/surface.ts';
 import { DROP_PROGRESS } from '../../../../network/draw/messageMarks.ts';
 import type { PanelContext } from '../../panel.ts';
+import { towards } from '../shared.ts';
 import type { Stage } from './stage.ts';
-import { between, moveBy } from './table.ts';
+import { between } from './table.ts';
 
 type Link = readonly [from: number, to: number];
 
@@ -25,6 +26,10 @@ interface Talk {
 const BOWS: Record<Pattern, number> = { silence: 0, web: 0, pairs: 0.6, star: 0.4, links: 0.35 };
 /** A web of more links looks no different, and would slow every frame. */
 const MAX_WEB_LINKS = 500;
+/** The most messages that are drawn of one report to everyone. */
+const MAX_FAN = 32;
+/** More links than this are drawn as hairlines. */
+const MAX_BOLD_LINKS = 70;
 /** In seconds of playback. A faster message would fall between two frames. */
 const MIN_FLIGHT = 0.2;
 const DIMMED = 0.2;
@@ -60,6 +65,12 @@ function forEachReport({ data, time }: PanelContext, since: number, visit: (row:
   });
 }
 
+/** Thins a web to every `stride`-th distance round the ring, which keeps it even. A selected agent keeps all its links. */
+function isKept({ agent, data: { n } }: PanelContext, a: number, b: number, stride: number): boolean {
+  const distance = Math.abs(a - b);
+  return a === agent || b === agent || Math.min(distance, n - distance) % stride === 0;
+}
+
 function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
   const { graph, recording } = context.data;
   if (pattern === 'pairs') {
@@ -72,13 +83,10 @@ function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
     });
     return [...pairs.values()];
   }
-  // Every agent keeps the same distances round the ring, so a thinned web is still even.
   const stride = pattern === 'web' ? Math.ceil(edgeCount(graph) / MAX_WEB_LINKS) : 1;
-  const isKept = (a: number, b: number): boolean =>
-    a === context.agent || b === context.agent || Math.min(b - a, graph.n - b + a) % stride === 0;
   return range(graph.n).flatMap((a) =>
     listNeighbours(graph, a)
-      .filter((b) => a < b && isKept(a, b))
+      .filter((b) => a < b && isKept(context, a, b, stride))
       .map((b): Link => [a, b]),
   );
 }
@@ -91,65 +99,73 @@ function curveOf({ seats, table }: Stage, pattern: Pattern, [a, b]: Link, share:
   return [seats[a], near, between(near, between(corner, seats[b], share), share)];
 }
 
+/** One device pixel. A browser draws such lines many times faster than wider ones. */
+const hairline = ({ ratio = 1 }: Surface): number => 1 / ratio;
+
 function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grown: number): void {
   const { surface, colours, context, seats, table } = stage;
   const alive = context.data.aliveAt(context.time);
-  const usable = links.filter((link) => link.every((agent) => agent < seats.length && alive[agent]));
-  const own = usable.filter((link) => link.includes(context.agent));
-  const strength = pattern === 'web' ? clamp((2.3 * table.unit) / Math.sqrt(links.length), 0.05, 0.5) : 0.5;
-  // A browser draws lines of one device pixel many times faster than wider ones.
-  const hair = 1 / (surface.ratio ?? 1);
-  const isDense = links.length > 70;
-  const layers = [
-    {
-      some: usable,
-      width: isDense ? hair : 1.2,
-      alpha: (strength / (isDense ? hair : 1)) * (context.agent < 0 ? 1 : DIMMED),
-    },
-    { some: own, width: 1.5, alpha: 0.85 },
-  ];
-  for (const { some, width, alpha } of layers)
+  const usable = links.filter(([a, b]) => Math.max(a, b) < seats.length && alive[a] && alive[b]);
+  const trace = (some: readonly Link[]) => (path: PathBuilder) => {
     for (const link of some) {
       const [from, corner, to] = curveOf(stage, pattern, link, grown);
-      surface.path({ stroke: colours.pink, width, opacity: Math.min(1, alpha * opacity) }, (path) => {
-        path.moveTo(from.x, from.y);
-        if (BOWS[pattern] === 0) path.lineTo(to.x, to.y);
-        else path.quadraticCurveTo(corner.x, corner.y, to.x, to.y);
-      });
+      path.moveTo(from.x, from.y);
+      if (BOWS[pattern] === 0) path.lineTo(to.x, to.y);
+      else path.quadraticCurveTo(corner.x, corner.y, to.x, to.y);
     }
+  };
+  const width = links.length > MAX_BOLD_LINKS ? hairline(surface) : 1.2;
+  const weight = pattern === 'web' ? clamp((2.6 * table.unit) / Math.sqrt(links.length), 0.05, 0.55) : 0.55;
+  const style = {
+    stroke: colours.pink,
+    width,
+    opacity: Math.min(1, weight / width) * opacity * (context.agent < 0 ? 1 : DIMMED),
+  };
+  // In one path, crossing lines would not darken each other in an exported picture.
+  for (const [, some] of groups(usable, ([from]) => from)) surface.path(style, trace(some));
+  if (context.agent >= 0)
+    surface.path(
+      { stroke: colours.pink, width: 1.5, opacity: 0.85 * opacity },
+      trace(usable.filter((link) => link.includes(context.agent))),
+    );
 }
 
 function drawMessages(stage: Stage, pattern: Pattern): void {
-  const { surface, colours, context, table } = stage;
+  const { surface, colours, context, table, seats } = stage;
   const { time, playback, agent } = context;
   const { from, to, sentAt, endedAt, lost, wrong } = context.data.recording.messages;
   const minFlight = MIN_FLIGHT * (playback?.rate ?? 0);
-  const flights: { source: Point; tip: Point; heading: Point; isWrong: boolean }[] = [];
+  const stride = pattern === 'web' ? Math.ceil(seats.length / MAX_FAN) : 1;
+  const flights: { course: Point[]; isWrong: boolean }[] = [];
   forEachReport(context, time - minFlight, (row) => {
     const progress = (time - sentAt[row]) / Math.max(minFlight, endedAt[row] - sentAt[row]);
-    const isHidden = agent >= 0 && from[row] !== agent && to[row] !== agent;
-    if (isHidden || !(progress < (lost[row] ? DROP_PROGRESS : 1))) return;
+    const isShown =
+      agent < 0 ? isKept(context, from[row], to[row], stride) : from[row] === agent || to[row] === agent;
+    if (!isShown || !(progress < (lost[row] ? DROP_PROGRESS : 1))) return;
     // A message begins and ends just clear of its agents' centres, where it would be hidden.
-    const [source, behind, tip] = curveOf(stage, pattern, [from[row], to[row]], 0.1 + 0.85 * progress);
-    const length = Math.hypot(tip.x - behind.x, tip.y - behind.y) || 1;
-    const heading = { x: (tip.x - behind.x) / length, y: (tip.y - behind.y) / length };
-    flights.push({ source, tip, heading, isWrong: Boolean(wrong[row]) });
+    const course = curveOf(stage, pattern, [from[row], to[row]], 0.1 + 0.85 * progress);
+    flights.push({ course, isWrong: Boolean(wrong[row]) });
   });
-  // In a web every link looks alike, so those in use stand out.
-  if (pattern === 'web')
-    for (const { source, tip } of flights)
-      surface.path({ stroke: colours.pink, width: 1 / (surface.ratio ?? 1), opacity: 0.4 }, (path) =>
-        traceCourse(path, [source, tip]),
-      );
-  const size = Math.max(1.5, table.unit * (flights.length > 70 ? 2.5 : 3.5));
-  for (const { tip, heading, isWrong } of flights)
-    drawComet(
-      surface,
-      isWrong ? colours.orange : colours.pink,
-      moveBy(tip, heading, -5.5 * size),
-      tip,
-      size,
-      { isWrong },
+  const size = Math.max(1.6, table.unit * (flights.length > MAX_BOLD_LINKS ? 2.7 : 3.5));
+  const colourOf = (isWrong: boolean): string => (isWrong ? colours.orange : colours.pink);
+  if (pattern !== 'web') {
+    for (const {
+      course: [, behind, tip],
+      isWrong,
+    } of flights)
+      drawComet(surface, colourOf(isWrong), towards(tip, behind, 5.5 * size), tip, size, { isWrong });
+    return;
+  }
+  // In a web every link looks alike, so a message's tail reaches back to its sender.
+  surface.path({ stroke: colours.pink, width: hairline(surface), opacity: 0.5 }, (path) => {
+    for (const { course } of flights) traceCourse(path, [course[0], course[2]]);
+  });
+  for (const {
+    course: [, , { x, y }],
+    isWrong,
+  } of flights)
+    surface.path({ fill: colourOf(isWrong) }, (path) =>
+      symbol(path, isWrong ? 'triangle' : 'circle', x, y, size),
     );
 }
 
