@@ -1,5 +1,4 @@
 /** Where a team's time goes. Its bar and its headline both read these groups, so they name the same loss. */
-import { sum } from '../math/sum.ts';
 import type { FullName } from './fullName.ts';
 
 /** In the order of the bar. The first is the useful work, and the others are losses. */
@@ -26,7 +25,7 @@ export interface TimeGroup<Use extends TimeUse = TimeUse> {
   main: { use: Use; percent: number };
 }
 
-const addUp = (uses: readonly TimeUse[]): number => sum(uses.map(({ percent }) => percent));
+const addUp = (uses: readonly TimeUse[]): number => uses.reduce((sum, { percent }) => sum + percent, 0);
 
 const findLargest = <T extends { percent: number }>(items: readonly T[]): T =>
   items.reduce((largest, item) => (item.percent > largest.percent ? item : largest));

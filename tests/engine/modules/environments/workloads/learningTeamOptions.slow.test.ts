@@ -42,6 +42,16 @@ it.each<[Partial<Values>, number]>([
   expect(Math.abs(output - expected)).toBeLessThanOrEqual(0.03 * expected);
 });
 
+it('keeps as many tasks open as it is told to', () => {
+  const { queues, jobs } = run(4, { openTasks: 7 }).state;
+  expect(queues.flat().length + jobs.filter(Boolean).length).toBe(28);
+});
+
+it.each([0.1, 0.5])('counts 1 / %d tries of a method that is always used, with that fading', (fading) => {
+  const { notes, rightMethods } = run(4, { fading }).state;
+  expect(notes.tries[rightMethods[0]]).toBeCloseTo(1 / fading, 3);
+});
+
 it('gives a specialist the whole context for a task beyond its kinds', () => {
   const contextOf = (overlap: number): number => {
     const { metrics } = run(2, { roles: 'specialists', contextSeconds: 0.01, overlap });

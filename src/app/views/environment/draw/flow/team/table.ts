@@ -49,9 +49,11 @@ const LAPTOP_RADIUS = 186;
 /** The shares of the width before the ring and behind it. */
 const [QUEUE_SHARE, RESULTS_SHARE] = [0.19, 0.235];
 /** The longest straight, in radii. */
-const MAX_FLATNESS = 0.8;
+const MAX_FLATNESS = 1.7;
 /** Turns are evenly spaced at this share of the radius, which is about where the agents sit. */
 const EVEN_ORBIT = 0.75;
+/** The most of a turn that stays free on either side of the lead. */
+const MAX_GATE = 0.1;
 const MAX_IN_ONE_ROW = 40;
 /** The distance between the two rows, in radii of a seat. */
 const ROW_GAP = 1.55;
@@ -129,7 +131,7 @@ export function planSeats(table: Table, count: number, { hasTrays, lead, hub, is
   // Two rows need an even number of places, or the first seat and the last would be neighbours in one row.
   const placeCount = hasTwoRows ? 2 * Math.ceil(seated.length / 2) : seated.length;
   const margin = beltWidth / 2 + (hasTrays ? trayDepth + 7 * unit : 13 * unit);
-  const gate = lead < 0 ? 0 : (27 * unit) / measureRing(table, margin);
+  const gate = lead < 0 ? 0 : Math.min(MAX_GATE, (27 * unit) / measureRing(table, margin));
   const spacing = ((1 - 2 * gate) * measureRing(table, margin + 14 * unit)) / placeCount;
   const size = Math.min(22 * unit, spacing * (hasTwoRows ? 0.62 : 0.45));
   const places = new Map(seated.map((agent, place) => [agent, place]));

@@ -9,7 +9,7 @@ import {
 } from '../../../../../../engine/contract/timeUses.ts';
 import { mix } from '../../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../../drawing/draw/shapes.ts';
-import type { Rect, Surface } from '../../../../drawing/draw/surface.ts';
+import { FONT_SIZE, type Rect, type Surface } from '../../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../../drawing/draw/text.ts';
 import type { HitArea, PanelContext } from '../../panel.ts';
 import type { Colours } from './stage.ts';
@@ -84,7 +84,7 @@ function drawLabels(
   dim: (colour: string) => string,
 ): HitArea[] {
   const fontOf = (part: Part) => ({
-    size: line.width > 500 ? 15 : 13,
+    size: line.height > LINE_HEIGHT ? 15 : FONT_SIZE,
     bold: part === loss || part === parts[0],
   });
   const widthOf = (part: Part): number => textWidth(labelGroup(part), fontOf(part)) + LABEL_GAP;
@@ -100,7 +100,7 @@ function drawLabels(
   let free = line.x;
   return labelled.map((part, i) => {
     const x = Math.max(free, Math.min(part.box.x, line.x + line.width + LABEL_GAP - widthsToEnd[i]));
-    surface.text(labelGroup(part), x, line.y + line.height / 2 + 2, {
+    surface.text(labelGroup(part), x, line.y + line.height / 2 + 1, {
       ...fontOf(part),
       fill: dim(part.colour),
     });
@@ -127,7 +127,8 @@ export function drawTimeBar(
 ): { top: number; areas: HitArea[] } {
   const hasTitle = room.height >= MIN_TITLED_HEIGHT;
   const height = hasTitle ? 24 : 10;
-  const bar = { ...room, y: room.y + room.height - LINE_HEIGHT - height - (hasTitle ? 3 : 0), height };
+  const labelHeight = hasTitle ? 24 : LINE_HEIGHT;
+  const bar = { ...room, y: room.y + room.height - labelHeight - height, height };
   const top = hasTitle ? bar.y - LINE_HEIGHT : bar.y;
   if (hasTitle) surface.text(`${TITLE} ${period}`, room.x, top + LINE_HEIGHT / 2 - 2, { fill: colours.soft });
 
@@ -156,6 +157,6 @@ export function drawTimeBar(
   const mark = { fill: colours.paper, bold: true, halo: dim(loss.colour) };
   if (hasTitle && textWidth(LOSS_MARK, mark) + 14 <= loss.box.width)
     surface.text(LOSS_MARK, loss.box.x + 7, bar.y + height / 2, mark);
-  const labels = drawLabels(surface, parts, loss, { ...room, y: bar.y + height, height: LINE_HEIGHT }, dim);
+  const labels = drawLabels(surface, parts, loss, { ...room, y: bar.y + height, height: labelHeight }, dim);
   return { top, areas: [...shown.map((part) => areaOf(part, part.box)), ...labels] };
 }
