@@ -118,7 +118,12 @@ export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
     // A specialist that reads all reports leaves its own queue waiting.
     const { kinds } = team.members[hub];
     const backlog = kinds ? [`its queue: ${sum(kinds, (kind) => team.queues[kind])}`] : [];
-    drawTag(stage, ['Hub', ...backlog], table.straight > table.radius / 2 ? beside(hub, 1, 0) : beside(hub, 0, 1), colours.pink);
+    drawTag(
+      stage,
+      ['Hub', ...backlog],
+      table.straight > table.radius / 2 ? beside(hub, 1, 0) : beside(hub, 0, 1),
+      colours.pink,
+    );
   }
   const byzantine = context.data.byzantineAt(context.time);
   const others = range(seats.length).filter((agent) => agent !== lead && agent !== hub);
