@@ -231,7 +231,7 @@ describe('copies', () => {
     '__start__ --> p\np -.-> a\na -.-> p\na -.-> __end__',
   ])('are absent from %j, which is reported', (body) => {
     expect(wideIn(chart(body))).toEqual([]);
-    expect(warningsOf(chart(body))).toContain('No node has copies, so the width changes nothing.');
+    expect(warningsOf(chart(body))).toContain('No node has copies that follow the width');
   });
 
   it.each([
@@ -257,7 +257,7 @@ describe('a loop', () => {
 
   it.each([
     'b -->|retry, max 5| a\nb -->|ok| c',
-    'b -->|attempts < 5| a\nb -->|else| c',
+    'b -->|retries < 5| a\nb -->|else| c',
     'b -->|no| f\nb -->|yes| c\nf -->|up to 5 times| a',
   ])('takes its bound from a label in %j', (body) => {
     expect(outline(chart(`a --> b\n${body}`)).b).toMatch(/^\w ×5 \| c$/);
@@ -275,7 +275,7 @@ describe('a loop', () => {
   it('leaves a limit to the inner loop that states it', () => {
     const body =
       'Start --> a --> t[Try, max 5 attempts] --> k\nk -->|no| t\nk -->|yes| b\nb -->|no| f --> a\nb -->|yes| c';
-    expect(outline(chart(body))).toMatchObject({ k: 'Try, max 5 attempts ×5 | b', b: 'f ×2 | c' });
+    expect(outline(chart(body))).toMatchObject({ k: 'Try, max 5 attempts ×4 | b', b: 'f ×2 | c' });
   });
 
   it('that begins with a question returns to it', () => {

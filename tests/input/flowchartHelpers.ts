@@ -1,4 +1,8 @@
-import type { Workflow } from '../../src/engine/contract/workflow.ts';
+import { readFileSync } from 'node:fs';
+import { sum } from 'd3';
+import { withAccuracy, withCheckRates } from '../../src/app/playground/editors/roles/store/rates.ts';
+import type { Check, Workflow } from '../../src/engine/contract/workflow.ts';
+import type { Settings } from '../../src/engine/modules/environments/workloads/workflow/params.ts';
 import { importData } from '../../src/input/importData.ts';
 import { simulate } from '../engine/modules/environments/workloads/workflow/helpers.ts';
 
@@ -27,4 +31,33 @@ export function listPaths(workflow: Workflow): string[] {
       .join(' '),
   );
   return [...new Set(paths)].sort();
+}
+
+export const readChartFile = (name: string): string =>
+  readFileSync(new URL(`./flowcharts/${name}`, import.meta.url), 'utf8');
+
+/** Enters rates as the table does. A number is an accuracy, and an object a check. */
+export const withRates = (workflow: Workflow, rates: Record<string, number | Check>): Workflow =>
+  JSON.parse(
+    JSON.stringify(
+      Object.entries(rates).reduce(
+        (rated, [name, rate]) =>
+          typeof rate === 'number' ? withAccuracy(rated, name, rate) : withCheckRates(rated, name, rate),
+        workflow,
+      ),
+    ),
+  );
+
+/** Success and failures in percent, and calls per served run. Retries are independent, so these can be worked out by hand. */
+export function measure(workflow: Workflow, changes: Partial<Settings> = {}, count = 2620) {
+  const runs = simulate(workflow, { retry: 'fresh', correlation: 0, ...changes }, count);
+  const nodes = Object.values(workflow.nodes);
+  const served = runs.filter(({ hasFailed }) => !hasFailed).length;
+  return {
+    success: (100 * runs.filter(({ outcome }) => outcome === 'right').length) / count,
+    failed: 100 - (100 * served) / count,
+    calls:
+      sum(runs, ({ visits }) => sum(visits, ({ node, copies }) => (nodes[node].instant ? 0 : copies))) /
+      served,
+  };
 }

@@ -81,7 +81,8 @@ export function listArrows({ nodes }: Workflow): Arrow[] {
     const chances = listChances(node, steered.has(source));
     return next.flatMap((one: Branch, branch) =>
       one.to.flatMap((target): Arrow[] => {
-        const label = one.labels && Object.hasOwn(one.labels, target) ? one.labels[target] : one.label;
+        const text = one.labels && Object.hasOwn(one.labels, target) ? one.labels[target] : one.label;
+        const label = text === '' ? undefined : text;
         const isShared = next.every(({ to }) => to.includes(target)) && next.some(({ to }) => to.length > 1);
         if (isShared && next.length > 1)
           return branch === 0 ? [{ source, target, branch, when: 'always', label }] : [];

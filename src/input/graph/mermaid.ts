@@ -1,5 +1,6 @@
 /** Finds a Mermaid diagram in a text, and hands it to the parser for flowcharts or for state diagrams. */
 import type { GraphBuilder } from './builder.ts';
+import { extractEmbeds } from './mermaidEmbeds.ts';
 import { readFlowchart } from './mermaidFlowchart.ts';
 import { readStates } from './mermaidStates.ts';
 import type { DiagramListener } from './mermaidSyntax.ts';
@@ -11,9 +12,9 @@ const OPTIONAL_COMMENTS = /(?:%%(?:\{[^%]*\}%%|(?!\{).*\n)\s*){0,200}/;
 const STATES_KEYWORD = /(stateDiagram)(?:-v2)?[ \t]*(?:\n|$)/;
 /** As in "flowchart LR". No brace or bracket may follow, as one does after "graph" in DOT and GML. */
 const FLOWCHART_KEYWORD =
-  /(?:flowchart(?:-\w+)?|graph)(?:[ \t]+(?:TB|TD|BT|RL|LR))?[ \t]*(?:;|\n|$|(?=%%))(?!\s*[{[])/;
+  /(?:flowchart(?:-\w+)?|graph|swimlane(?:-beta)?|(agentflow)(?:-beta)?)(?:[ \t]+(?:TB|TD|BT|RL|LR))?[ \t]*(?:;|\n|$|(?=%%))(?!\s*[{[])/;
 
-/** The start of a diagram, up to its first statement. Its one group matches only in a state diagram. */
+/** The start of a diagram, up to its first statement. Its two groups match in a state diagram and in an agentflow. */
 export const MERMAID_HEADER = new RegExp(
   [
     START_OF_TEXT_OR_BLOCK.source,
@@ -28,19 +29,25 @@ export function readDiagram(
   text: string,
   listener: DiagramListener,
   warnings: string[],
-): 'flowchart' | 'states' {
+): 'flowchart' | 'states' | 'agentflow' {
   const header = MERMAID_HEADER.exec(text);
   if (!header)
     throw new RangeError(
-      'found no flowchart; expected a diagram that starts with "flowchart", "graph" or "stateDiagram"',
+      'found no flowchart; expected a diagram that starts with "flowchart", "graph", "agentflow", "swimlane" or "stateDiagram"',
     );
   const start = header.index + header[0].length;
   const fence = text.indexOf('```', start);
   if (fence >= 0 && MERMAID_HEADER.test(text.slice(fence))) warnings.push('Only the first diagram was read.');
-  const isStateDiagram = header[1] !== undefined;
-  const read = isStateDiagram ? readStates : readFlowchart;
-  read(fence < 0 ? text : text.slice(0, fence), start, listener);
-  return isStateDiagram ? 'states' : 'flowchart';
+  const [, states, agentflow] = header;
+  const { outer, embeds } = extractEmbeds(fence < 0 ? text : text.slice(0, fence));
+  if (states) readStates(outer, start, listener);
+  else readFlowchart(outer, start, listener, agentflow !== undefined);
+  for (const { id, label, text: inner } of embeds) {
+    listener.onNode({ id, label }, []);
+    listener.onEmbed?.(id, inner);
+  }
+  if (states) return 'states';
+  return agentflow ? 'agentflow' : 'flowchart';
 }
 
 /** Reads a diagram as a network. Subgraphs are flattened, and a state diagram's "[*]" is left out. */

@@ -36,6 +36,19 @@ const SUBGRAPH_END = /end(?=[ \t]*(?:[;\n]|%%|$))/y;
  * Captures the heading after "subgraph". A semicolon in quotes or in an entity such as "&amp;" does not end it.
  */
 const SUBGRAPH = /subgraph(?![^\s;])[ \t]*((?:"[^"]*"|[#&]\w{1,10};|[^;\n]){0,2000})/y;
+/** An agentflow's containers, which take the place of subgraphs, and its external systems. */
+const FLOW = /flow(?=[\s;]|$)(?![ \t]*[-&])[ \t]*((?:"[^"]*"|(?!@\{)[^;\n]){0,2000})/y;
+const GLOBAL = /global(?=[ \t]*(?:[;\n]|%%))/y;
+const CONNECTOR = /connector[ \t]+(?![-&])/y;
+/** What does the work of an agentflow's node, by the name of its shape. */
+const WORK_BY_SHAPE = new Map<string | undefined, DiagramNode['work']>([
+  ['task', 'model'],
+  ['tool', 'tool'],
+  ['subroutine', 'tool'],
+  ['action', 'tool'],
+  ['input', 'none'],
+  ['refdoc', 'none'],
+]);
 /** A hyphen belongs to an id unless it starts a link. LangGraph escapes other characters, as in "a\3ab". */
 const NODE_ID = /(?:[^\s[\](){}<>|&;:@"=~%-]|-(?![-.>])|:(?!::)){1,500}/y;
 /** A label in quotes, inside any brackets: ["text"], (("text")). */
@@ -131,14 +144,22 @@ class FlowchartReader {
   private readonly listener: DiagramListener;
   private readonly edgeIds = new Set<string>();
   private readonly groupIds = new Set<string>();
-  private readonly openGroups: string[] = [];
+  /** The blocks that are open, the innermost last. An agentflow's "global" has no id. */
+  private readonly openBlocks: (string | undefined)[] = [];
+  private readonly isAgentflow: boolean;
   private position: number;
   private hasReportedOpenLabel = false;
 
-  constructor(text: string, start: number, listener: DiagramListener) {
+  constructor(text: string, start: number, listener: DiagramListener, isAgentflow: boolean) {
+    this.isAgentflow = isAgentflow;
     this.text = text;
     this.position = start;
     this.listener = listener;
+  }
+
+  /** A node in a "global" block belongs to none of the containers around that. */
+  private get openGroups(): string[] {
+    return this.openBlocks.slice(this.openBlocks.lastIndexOf(undefined) + 1).filter((id) => id !== undefined);
   }
 
   readStatements(): void {
@@ -146,16 +167,25 @@ class FlowchartReader {
   }
 
   private readStatement(): void {
-    const heading = this.match(SUBGRAPH)?.[1];
+    const heading = this.match(this.isAgentflow ? FLOW : SUBGRAPH)?.[1];
     if (heading !== undefined) {
       const group = readSubgraphHeading(heading);
       this.groupIds.add(group.id);
       this.listener.onGroup(group, this.openGroups);
-      this.openGroups.push(group.id);
+      this.openBlocks.push(group.id);
+      this.match(METADATA);
+      return;
+    }
+    if (this.isAgentflow && this.match(GLOBAL)) {
+      this.openBlocks.push(undefined);
+      return;
+    }
+    if (this.isAgentflow && this.match(CONNECTOR)) {
+      this.listener.onNode({ id: this.readNode(), work: 'none' }, this.openGroups);
       return;
     }
     if (this.match(SUBGRAPH_END)) {
-      this.openGroups.pop();
+      this.openBlocks.pop();
       return;
     }
     // These add no node or link, but the listener is told of a style among them.
@@ -198,11 +228,12 @@ class FlowchartReader {
     // The target may be on the next line.
     this.match(/\s*/y);
     if (link.startsWith('~')) return null;
-    return {
-      label: label && toPlainText(label.replaceAll('"', '')),
-      isDotted: /^[<ox]?-\./.test(link),
-      arrowheads: countArrowheads(link),
-    };
+    const text = label && toPlainText(label.replaceAll('"', ''));
+    const isDotted = /^[<ox]?-\./.test(link);
+    if (this.isAgentflow && link.endsWith('x'))
+      return { label: text, isDotted, arrowheads: 1, meaning: 'failure' };
+    const drawn = { label: text, isDotted, arrowheads: countArrowheads(link) };
+    return this.isAgentflow && isDotted ? { ...drawn, meaning: 'reference' } : drawn;
   }
 
   private readNodes(): string[] {
@@ -226,9 +257,10 @@ class FlowchartReader {
     if (shapeName) shape = findShape(SHAPES_BY_NAME, shapeName);
     // A fork follows all of its outgoing links.
     const takes = shapeName === 'fork' ? 'all' : undefined;
+    const work = this.isAgentflow ? WORK_BY_SHAPE.get(shapeName) : undefined;
     // The id of a link or a subgraph can stand where a node's does, and declares no node.
     if (!this.edgeIds.has(id) && !this.groupIds.has(id))
-      this.listener.onNode({ id, label: label && toPlainText(label), shape, takes }, this.openGroups);
+      this.listener.onNode({ id, label: label && toPlainText(label), shape, takes, work }, this.openGroups);
     return id;
   }
 
@@ -278,5 +310,9 @@ class FlowchartReader {
 }
 
 /** `start` is the position after the header. */
-export const readFlowchart = (text: string, start: number, listener: DiagramListener): void =>
-  new FlowchartReader(text, start, listener).readStatements();
+export const readFlowchart = (
+  text: string,
+  start: number,
+  listener: DiagramListener,
+  isAgentflow: boolean,
+): void => new FlowchartReader(text, start, listener, isAgentflow).readStatements();

@@ -59,7 +59,10 @@ class StateReader {
     if (pseudo) {
       // A choice follows one of its outgoing transitions, and a fork or join all of them.
       const takes = pseudo[2].toLowerCase() === 'choice' ? 'one' : 'all';
-      this.listener.onNode({ id: pseudo[1], shape: 'junction', takes }, this.openStates);
+      this.listener.onNode(
+        { id: pseudo[1], shape: 'junction', takes, forks: pseudo[2].toLowerCase() === 'fork' },
+        this.openStates,
+      );
       return true;
     }
     const [, title, id, brace, description] = DECLARATION.exec(line) ?? [];

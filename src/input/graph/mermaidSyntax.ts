@@ -10,6 +10,10 @@ export interface DiagramNode {
   shape?: NodeShape;
   /** How many of its arrows a visit takes, if the notation says so. */
   takes?: 'one' | 'all';
+  /** It is a state diagram's fork. */
+  forks?: boolean;
+  /** What does its work, as an agentflow states it. */
+  work?: 'model' | 'tool' | 'none';
   /** For a state diagram's "[*]". */
   marks?: 'entry' | 'exit';
 }
@@ -19,6 +23,8 @@ export interface DiagramLink {
   isDotted: boolean;
   /** A single arrowhead is at the target. */
   arrowheads: number;
+  /** In an agentflow, a reference passes no control, and a failure's path is taken instead of the others. */
+  meaning?: 'reference' | 'failure';
 }
 
 /** Receives a diagram's statements in order. A node is reported at each mention. */
@@ -29,6 +35,8 @@ export interface DiagramListener {
   onLink(source: string, target: string, link: DiagramLink): void;
   /** `style` is the name of a class, or the properties of a style statement. */
   onStyle?(id: string, style: string): void;
+  /** A node holds another diagram. It has been reported as a node, which is all that it is without this. */
+  onEmbed?(id: string, text: string): void;
   /** A label lacks its closing bracket and has taken in what follows. Only the first is reported. */
   onOpenLabel(problem: string): void;
 }

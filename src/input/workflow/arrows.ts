@@ -9,6 +9,7 @@ import { END } from '../../engine/contract/workflow.ts';
 import type { Link } from './diagram.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
 import type { NodeKind } from './kinds.ts';
+import { WORDS } from './meanings.ts';
 import { goesBack, hasLinkBack, isDeadEnd, reachableAlong } from './shape.ts';
 import {
   CHOOSER_NAME,
@@ -85,11 +86,15 @@ export function isException({ nodes, links }: ClassifiedChart, { source, label }
 }
 
 /** Whether all of the links' paths first meet at a node such as "Merge". */
-export function meetAtMerger({ nodes, links }: ClassifiedChart, outgoing: readonly Link[]): boolean {
+export function meetAtMerger(
+  { nodes, links }: ClassifiedChart,
+  outgoing: readonly Link[],
+  merger = MERGER_NAME,
+): boolean {
   const onward = links.filter(({ source }) => source !== outgoing[0].source);
   const [first, ...others] = outgoing.map(({ target }) => reachableAlong(onward, [target]));
   const meeting = [...first].find((name) => others.every((reached) => reached.has(name)));
-  return MERGER_NAME.test(nodes.get(meeting ?? END)?.words ?? '');
+  return merger.test(nodes.get(meeting ?? END)?.words ?? '');
 }
 
 /** Whether the links lead into a subgraph with a title such as "Parallel research". */
@@ -125,6 +130,8 @@ export function guessTaken(
   outgoing: readonly Link[],
   { words, takes }: ChartNode,
 ): 'one' | 'all' {
+  // A node that is called just "fan-in" waits for all of its sources.
+  if (meetAtMerger(chart, outgoing, WORDS.fanIn)) return 'all';
   if (showsChoice(chart, outgoing)) return 'one';
   const labels = outgoing.map(({ label }) => toWords(label)).filter(Boolean);
   const isDispatch = labels.length > 0 && labels.every((label) => FORK_NAME.test(label));

@@ -8,6 +8,7 @@ import { END, START } from '../../engine/contract/workflow.ts';
 import { type ClassifiedChart, isConditional } from './arrows.ts';
 import type { Link } from './diagram.ts';
 import type { ChartNode } from './flowchart.ts';
+import { JUDGE } from './nodePatterns.ts';
 import { linksFrom, reachableAlong } from './shape.ts';
 import { CHOOSER_NAME, NUMBERED, ROUTER_NAME } from './vocabulary.ts';
 
@@ -46,7 +47,8 @@ export function findCalls(
   outgoing: readonly Link[],
   node: ChartNode,
 ): Link[] {
-  if (node.takes || outgoing.some(isConditional) || ROUTER_NAME.test(node.words)) return [];
+  if (node.takes || outgoing.some(isConditional) || ROUTER_NAME.test(node.words) || JUDGE.test(node.title))
+    return [];
   const otherLinks = links.filter((link) => !outgoing.includes(link));
   const areRequests = labelsNameRequests(outgoing, otherLinks);
   const labels = new Set(outgoing.map(({ label }) => label).filter(Boolean));

@@ -6,14 +6,17 @@
  */
 
 import { MAX_NODES } from '../../engine/contract/workflow.ts';
-import { readDiagram } from '../graph/mermaid.ts';
+import { MERMAID_HEADER, readDiagram } from '../graph/mermaid.ts';
 import type { DiagramLink, DiagramListener, DiagramNode } from '../graph/mermaidSyntax.ts';
+import { withContext } from '../report.ts';
 import { isDeadEnd, linksFrom } from './shape.ts';
 import { ENDING, toWords } from './vocabulary.ts';
 
 const MAX_LINKS = 1000;
 /** Above the limit on nodes, because start and end markers and subgraphs are removed later. */
 const MAX_BOXES = 4 * MAX_NODES;
+/** As in Mermaid. */
+const MAX_EMBED_DEPTH = 4;
 /** The ids of LangGraph's entry and exit, of the whole graph or of a nested one. */
 const LANGGRAPH_ENTRY = /__start__$/i;
 const LANGGRAPH_EXIT = /__end__$/i;
@@ -60,17 +63,40 @@ function withLangGraphMark(node: DiagramNode): DiagramNode {
   return LANGGRAPH_EXIT.test(node.id) ? { ...node, marks: 'exit' } : node;
 }
 
+/** Reports an embedded chart as a subgraph, whose ids get a prefix. A diagram of another type stays one node. */
+function readEmbed(outer: DiagramListener, group: string, text: string, warnings: string[], depth = 1): void {
+  if (depth > MAX_EMBED_DEPTH || !MERMAID_HEADER.test(text)) return;
+  const within = (id: string): string => `${group}/${id}`;
+  const seen = new Set<string>();
+  function rename(node: DiagramNode): DiagramNode {
+    const label = node.label ?? (seen.has(node.id) || node.marks ? undefined : node.id);
+    seen.add(node.id);
+    return { ...node, id: within(node.id), label };
+  }
+  outer.onGroup({ id: group }, []);
+  const inner: DiagramListener = {
+    onGroup: (node, around) => outer.onGroup(rename(node), [group, ...around.map(within)]),
+    onNode: (node, around) => outer.onNode(rename(node), [group, ...around.map(within)]),
+    onLink: (source, target, link) => outer.onLink(within(source), within(target), link),
+    onEmbed: (id, nested) => readEmbed(inner, id, nested, warnings, depth + 1),
+    onOpenLabel: (problem) => outer.onOpenLabel(problem),
+  };
+  withContext(`embedded diagram "${group}"`, () => readDiagram(text, inner, warnings));
+}
+
 export function collectDiagram(text: string, warnings: string[]): Diagram {
   const boxes = new Map<string, Box>();
   const groupIds = new Set<string>();
   const links: Link[] = [];
   const styles = new Map<string, string>();
   /** A node may be mentioned many times, and each mention overrides only what it states. */
-  function mention({ id, label, shape, takes, marks }: DiagramNode): Box {
+  function mention({ id, label, shape, takes, marks, forks, work }: DiagramNode): Box {
     const box = boxes.get(id) ?? { id, marks };
     box.label = label ?? box.label;
     box.shape = shape ?? box.shape;
     box.takes = takes ?? box.takes;
+    box.forks = forks ?? box.forks;
+    box.work = work ?? box.work;
     if (boxes.set(id, box).size > MAX_BOXES) throw tooManyNodes();
     return box;
   }
@@ -87,7 +113,10 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
       const isPlaced = groupIds.has(box.id) || (box.parent !== undefined && !around.includes(box.parent));
       if (!isPlaced) box.parent = around.at(-1);
     },
-    onLink: (source, target, link) => addLink(links, { ...link, source, target }),
+    onLink(source, target, link) {
+      if (link.meaning !== 'reference') addLink(links, { ...link, source, target });
+    },
+    onEmbed: (id, inner) => readEmbed(listener, id, inner, warnings),
     onStyle(id, style) {
       if (styles.size < MAX_BOXES) styles.set(id, style);
     },
@@ -95,7 +124,14 @@ export function collectDiagram(text: string, warnings: string[]): Diagram {
       throw new RangeError(problem);
     },
   };
-  const hasStates = readDiagram(text, listener, warnings) === 'states';
+  const notation = readDiagram(text, listener, warnings);
+  // In an agentflow, a plain node is a task, and only a decision chooses among its arrows.
+  if (notation === 'agentflow')
+    for (const box of boxes.values()) {
+      if ((box.shape ?? 'box') === 'box') box.work ??= 'model';
+      box.takes = box.shape === 'decision' ? 'one' : 'all';
+    }
+  const hasStates = notation === 'states';
   const diagram = { boxes, groups: new Map<string, Box>(), links, styles, hasStates };
   separateGroups(diagram, groupIds);
   return diagram;

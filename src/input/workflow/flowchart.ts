@@ -5,7 +5,7 @@
  */
 import { END, MAX_NODES, START } from '../../engine/contract/workflow.ts';
 import { detectGraphFormat } from '../graph/formats.ts';
-import type { NodeShape } from '../graph/mermaidSyntax.ts';
+import type { DiagramNode, NodeShape } from '../graph/mermaidSyntax.ts';
 import {
   type Box,
   bypassJunction,
@@ -25,6 +25,7 @@ import {
   ONE_PER_ITEM,
   PARALLEL,
   PER_ITEM,
+  readCopies,
   SEND,
   START_WORD,
   toTitle,
@@ -34,7 +35,7 @@ import {
 /** The entry or exit of the whole diagram, in LangGraph's export or as a state diagram's "[*]". */
 const OUTER_MARKER = /^(?:__start__|__end__| entry| exit)$/i;
 
-export interface ChartNode {
+export interface ChartNode extends Pick<DiagramNode, 'id' | 'work'> {
   /** Its whole label, as lower-case words. */
   words: string;
   /** The label's first line as lower-case words, without a number before it or a remark after it. */
@@ -50,8 +51,8 @@ export interface ChartNode {
   shape: NodeShape;
   /** How many of its arrows a visit takes, if the notation says so. */
   takes?: 'one' | 'all';
-  /** It runs in parallel copies, as many as the workflow's width. */
-  isWide: boolean;
+  /** How many parallel copies of it run. */
+  copies?: number | 'width';
 }
 
 export interface Chart {
@@ -65,6 +66,7 @@ export interface Chart {
 }
 
 const START_NODE: ChartNode = {
+  id: START,
   words: '',
   title: '',
   area: '',
@@ -72,7 +74,6 @@ const START_NODE: ChartNode = {
   style: '',
   label: '',
   shape: 'junction',
-  isWide: false,
 };
 
 /** LangGraph for Python writes other characters than letters and digits as in "team\3awriter". */
@@ -135,6 +136,13 @@ function findWideBoxes(diagram: Diagram, isLangGraph: boolean): Set<string> {
     else if (asksForCopies(link.label) || SEND.test(link.label) || fansOut(link))
       copied.add(findFanOutTarget(diagram, link));
   }
+  // A fork with one arrow runs what follows once for each item, up to its join.
+  const untilJoin = links.filter(({ source }) => boxes.get(source)?.takes !== 'all');
+  for (const { id, forks } of boxes.values()) {
+    const [first, ...others] = linksFrom(links, id);
+    if (forks && first && others.length === 0)
+      for (const one of reachableAlong(untilJoin, [first.target])) copied.add(one);
+  }
   const isCopied = (id: string): boolean => listAncestors(diagram, id).some((one) => copied.has(one));
   return new Set([...boxes.keys()].filter(isCopied));
 }
@@ -177,8 +185,11 @@ function simplify(diagram: Diagram): void {
 }
 
 function toChartNode({ groups, styles }: Diagram, box: Box, wideIds: ReadonlySet<string>): ChartNode {
-  const { id, label = '', shape = 'box', takes, parent = '' } = box;
+  const { id, label = '', shape = 'box', takes, work, parent = '' } = box;
+  const count = shape === 'decision' ? undefined : readCopies(label);
   return {
+    id,
+    work,
     words: toWords(labelOf(box)),
     title: toTitle(label || unescapeId(id)),
     area: toWords(groups.get(parent)?.label ?? ''),
@@ -187,7 +198,7 @@ function toChartNode({ groups, styles }: Diagram, box: Box, wideIds: ReadonlySet
     label: labelOf(box),
     shape,
     takes,
-    isWide: wideIds.has(id),
+    copies: count ?? (wideIds.has(id) ? 'width' : undefined),
   };
 }
 

@@ -5,6 +5,7 @@
  */
 
 import type { AssumableField, Workflow, WorkflowNode } from '../../engine/contract/workflow.ts';
+import { type Arrow, listArrows } from '../../engine/contract/workflowArrows.ts';
 import { quote } from '../report.ts';
 import type { Flow } from './flow.ts';
 import type { ChartNode } from './flowchart.ts';
@@ -22,7 +23,7 @@ export interface Reading extends Routing {
 }
 
 /** One line with the text and the distinct items, or no line if there is no item. */
-const listLine = (text: string, items: readonly string[]): string[] =>
+export const listLine = (text: string, items: readonly string[]): string[] =>
   items.length > 0 ? [`${text}: ${[...new Set(items)].join(', ')}.`] : [];
 
 /** Whether a field of the node was guessed. */
@@ -90,6 +91,12 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
       text,
       reachable.filter((reading) => holds(reading, nodes[reading.name])).map(({ name }) => name),
     );
+  const arrows = listArrows({ nodes }).filter(({ source }) => reached.has(source));
+  const listWhere = (text: string, holds: (arrow: Arrow) => unknown): string[] =>
+    listLine(
+      text,
+      arrows.filter(holds).map(({ source, target }) => `${source} → ${target}`),
+    );
   const loops = reachable.flatMap(({ name }) => describeAssumedLoops(name, nodes[name]));
   return [
     'The chart leaves the following open. Select a node to change what is marked “Assumed”.',
@@ -111,11 +118,22 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...listNodes(
       'Assumed to choose with equal probability',
-      ({ next }) => next.filter(({ p }) => p === undefined).length > 1,
+      (_, { next = [] }) => next.filter(({ p, ifUsedUp }) => p === undefined && !ifUsedUp).length > 1,
     ),
     ...listLine(
       'Percentages that are assumed to be no probabilities',
       reachable.flatMap(({ thresholds }) => thresholds.map(quote)),
+    ),
+    ...listWhere('Assumed to be taken if work is rejected', ({ when }) => when === 'rejected'),
+    ...listWhere('Assumed to be taken when the tries are used up', ({ when }) => when === 'usedUp'),
+    ...listNodes('Nothing tells which arrow a rejection takes, so all go by chance', (_, { ask }) =>
+      ask?.includes('rejection'),
+    ),
+    ...listWhere('Assumed to fail the run', ({ ends }) => ends === 'failed'),
+    ...listWhere('Assumed to set something aside, which is no result', ({ ends }) => ends === 'aside'),
+    ...listWhere(
+      'Inner loops, whose tries are assumed to count afresh in each outer round',
+      ({ afresh }) => afresh,
     ),
     ...listLine('Loops, with the most repeats that are assumed', loops),
     ...listNodes('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
@@ -123,20 +141,32 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...describeArrows(nodes, flow, reachable),
     ...listNodes('Assumed to wait for the paths that meet there', (_, { join }) => join),
+    ...listNodes(
+      'Assumed to go by the majority',
+      (_, { meeting, work }) => meeting === 'majority' || work === 'vote',
+    ),
+    ...listNodes(
+      'Assumed to have a check pick one result',
+      (_, { meeting, work }) => meeting === 'pick' || work === 'best',
+    ),
+    ...listNodes(
+      'Nothing tells what parallel results do where they meet, so all must be right',
+      (_, { ask }) => ask?.includes('meeting'),
+    ),
     ...listNodes('Assumed to be model calls', isGuessed('modelCall')),
     ...listNodes('Assumed to be tools or people, without tokens', isGuessed('tool')),
     ...listNodes('Assumed to be data, tests or terminals, without work', isGuessed('noWork')),
     ...listNodes('Assumed to be stores or notes, without work', isGuessed('store')),
-    ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies),
+    ...listNodes('Assumed to run as many copies as the width', (_, { copies }) => copies === 'width'),
     ...listNodes('Assumed to read the output of all the copies before it', (_, node) => readsOutputs(node)),
     ...listLine(
       'Assumed to make no copies, although the label may ask for one per item',
       listUncopied(nodes, flow, reachable),
     ),
-    ...(reachable.some(({ name }) => nodes[name].copies)
+    ...(reachable.some(({ name }) => nodes[name].copies === 'width')
       ? []
       : [
-          'No node has copies, so the width changes nothing. To choose one, select it and set Fan-out to Width.',
+          'No node has copies that follow the width, so the width changes nothing. To choose one, select it and set Fan-out to Width.',
         ]),
   ];
 }

@@ -1,27 +1,54 @@
-/** A new chart of an edited workflow keeps what the user has entered for the nodes of the same name. */
+/** A new chart of an edited workflow keeps what the user has entered for the nodes that it still has. */
 import {
-  type Amount,
+  type AssumableField,
   type Branch,
+  END,
   START,
+  type Topic,
   type Workflow,
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
+import { hasVerdicts, listInformed } from '../../engine/contract/workflowArrows.ts';
 import { asLaw, withCopies } from './copies.ts';
+import { matchNodes } from './matching.ts';
 import { workKindOf, withWorkKind } from './nodeKinds.ts';
 import { listPredecessors, readsOutputs, renameOutputs } from './predecessors.ts';
-import { connectChecks } from './rejections.ts';
-import { mapNodes } from './wiring.ts';
+import { boundLoops, findJoins, mapNodes } from './wiring.ts';
 
 const AMOUNTS = ['seconds', 'input', 'output'] as const;
-const SETTINGS = ['accuracy', 'check', 'draftCheck', 'work', 'model', 'price', 'failure', 'copies'] as const;
+const SETTINGS = [
+  'accuracy',
+  'check',
+  'draftCheck',
+  'measured',
+  'work',
+  'meeting',
+  'model',
+  'price',
+  'failure',
+  'copies',
+] as const;
 
 /** The fields of a node that its user has given, as against those that were guessed. */
 function listGiven(node: WorkflowNode): ((typeof AMOUNTS)[number] | (typeof SETTINGS)[number])[] {
   const assumed: readonly string[] = node.assumed ?? [];
+  const isProposed = (key: string): boolean =>
+    (key === 'work' || key === 'meeting') && assumed.includes('meeting');
   // Copies that share their work stay copies, although their number was only guessed.
+  const sharesWork = node.work !== undefined && !isProposed('work');
   const isGiven = (key: string): boolean =>
-    !assumed.includes(key) || (key === 'copies' && node.work !== undefined);
+    !isProposed(key) && (!assumed.includes(key) || (key === 'copies' && sharesWork));
   return [...AMOUNTS, ...SETTINGS].filter((key) => node[key] !== undefined && isGiven(key));
+}
+
+const confirm = (node: WorkflowNode, ...fields: string[]): WorkflowNode => ({
+  ...node,
+  assumed: node.assumed?.filter((key) => !fields.includes(key)),
+});
+
+function settle(node: WorkflowNode, field: AssumableField, topic: Topic): WorkflowNode {
+  const ask = node.ask?.filter((other) => other !== topic);
+  return { ...confirm(node, field), ask: ask?.length ? ask : undefined };
 }
 
 function keepNode({ nodes }: Workflow, name: string, before: WorkflowNode): WorkflowNode {
@@ -32,10 +59,8 @@ function keepNode({ nodes }: Workflow, name: string, before: WorkflowNode): Work
   const given = listGiven(before).filter((key) => key !== 'check' || canCheck);
   const values: WorkflowNode = Object.fromEntries(given.map((key) => [key, before[key]]));
   // Amounts that are still guesses must be divided as the earlier ones were.
-  const { copies = fresh.copies, work } = values;
+  const { copies = fresh.copies, work = fresh.work } = values;
   const kept: WorkflowNode = { ...withCopies(fresh, { copies, work }), ...values };
-  const withoutLostNodes = (amount: Amount): Amount =>
-    renameOutputs(amount, (other) => (nodes[other] ? other : undefined));
   // A law says what the node reads, even while its base is a guess. A plain number leaves that to the new chart.
   const hasChosen = typeof before.input === 'object' && readsOutputs(before) !== readsOutputs(fresh);
   if (hasChosen && !fresh.tool) kept.input = before.input;
@@ -43,14 +68,56 @@ function keepNode({ nodes }: Workflow, name: string, before: WorkflowNode): Work
     const law = asLaw(kept.input);
     kept.input = { ...law, per: { ...asLaw(fresh.input).per, ...law.per } };
   }
-  for (const key of AMOUNTS) if (kept[key] !== undefined) kept[key] = withoutLostNodes(kept[key]);
-  return { ...kept, assumed: fresh.assumed?.filter((key) => !given.some((one) => one === key)) };
+  const confirmed = confirm(kept, ...given);
+  return given.includes('work') || given.includes('meeting')
+    ? settle(confirmed, 'meeting', 'meeting')
+    : confirmed;
+}
+
+/** The node's branch with the same targets. Of several, the one with the same label. */
+function findTwin({ next = [] }: WorkflowNode, { to, label }: Branch): Branch | undefined {
+  const twins = next.filter((one) => String(one.to.toSorted()) === String(to.toSorted()));
+  return twins.find((one) => one.label === label) ?? twins.at(0);
+}
+
+/** A key that is equal for two nodes if the chart draws the same arrows from them, however they are grouped. */
+function describeArrows({ next = [] }: WorkflowNode): string {
+  const drawn = next.filter(({ added }) => !added);
+  const arrows = drawn.flatMap(({ to, label = '', labels = {} }) =>
+    to.map((target) => JSON.stringify([target, Object.hasOwn(labels, target) ? labels[target] : label])),
+  );
+  return String([...new Set(arrows)].sort());
+}
+
+/** Whether the user has said when the node's arrows are taken. A workflow without ids may hold guesses that are not marked. */
+const hasChosenArrows = (before: WorkflowNode, fresh: WorkflowNode): boolean =>
+  !before.assumed?.includes('when') &&
+  !before.ask?.includes('rejection') &&
+  (before.id !== undefined || !hasVerdicts(fresh));
+
+/** While the chart draws the same arrows, they keep the meaning that the user has given them. Limits are the chart's. */
+function keepConditions(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
+  if (describeArrows(node) !== describeArrows(before) || !hasChosenArrows(before, node)) return node;
+  const next = before.next?.map((branch): Branch => {
+    const { atMost, afresh, ends } = findTwin(node, branch) ?? branch;
+    return branch.added ? branch : { ...branch, atMost, afresh, ends };
+  });
+  return settle({ ...node, next }, 'when', 'rejection');
+}
+
+function keepEndings(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
+  if (before.assumed?.includes('ends') || !before.next?.some(({ ends }) => ends)) return node;
+  const next = node.next?.map((branch) => ({
+    ...branch,
+    ends: findTwin(before, branch)?.ends ?? branch.ends,
+  }));
+  return confirm({ ...node, next }, 'ends');
 }
 
 /** Where the new chart leaves open the repeats or probabilities of the same arrows, those that the user gave stay. */
-function keepBranches(node: WorkflowNode, before: WorkflowNode = {}): WorkflowNode {
+function keepBranches(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
   const { next = [], assumed = [] } = node;
-  const earlier = next.map(({ to }) => before.next?.find((one) => String(one.to) === String(to)));
+  const earlier = next.map((branch) => findTwin(before, branch));
   const isGiven = (key: 'loop' | 'next'): boolean => assumed.includes(key) && !before.assumed?.includes(key);
   const keepsRepeats =
     isGiven('loop') &&
@@ -63,25 +130,87 @@ function keepBranches(node: WorkflowNode, before: WorkflowNode = {}): WorkflowNo
   const branches = next.map(
     (branch, index): Branch => ({
       ...branch,
-      ...(keepsRepeats && branch.atMost !== undefined && { atMost: earlier[index]?.atMost }),
+      ...(keepsRepeats &&
+        branch.atMost !== undefined && { atMost: earlier[index]?.atMost, afresh: earlier[index]?.afresh }),
       ...(keepsChances && { p: earlier[index]?.p }),
     }),
   );
-  const isKept = (key: string): boolean =>
-    (keepsRepeats && key === 'loop') || (keepsChances && key === 'next');
-  return { ...node, next: branches, assumed: assumed.filter((key) => !isKept(key)) };
+  return confirm({ ...node, next: branches }, keepsRepeats ? 'loop' : '', keepsChances ? 'next' : '');
 }
 
-/** `kept` names the nodes that have kept something. */
-export function keepValues(imported: Workflow, before: Workflow): { workflow: Workflow; kept: string[] } {
-  const kept = Object.keys(imported.nodes).filter(
-    (name) => name !== START && Object.hasOwn(before.nodes, name) && listGiven(before.nodes[name]).length > 0,
+/** The node as it would read with the new chart's names. An arrow that the user added to a lost node goes. */
+function withNewNames(node: WorkflowNode, names: ReadonlyMap<string, string>): WorkflowNode {
+  // No name is empty, so an arrow to a lost node matches none.
+  const rename = (name: string): string => (name === END ? END : (names.get(name) ?? ''));
+  const next = node.next?.map(({ to, labels, ...branch }) => ({
+    ...branch,
+    to: to.map(rename),
+    labels: labels && Object.fromEntries(Object.entries(labels).map(([name, text]) => [rename(name), text])),
+  }));
+  const renamed = { ...node, next: next?.filter(({ added, to }) => !added || !to.includes('')) };
+  for (const key of AMOUNTS) renamed[key] &&= renameOutputs(renamed[key], (name) => names.get(name));
+  return renamed;
+}
+
+/** A check that has kept its rates needs to know which of a new decision's arrows a rejection takes. */
+function withQuestions(nodes: Workflow['nodes'], isNew: (name: string) => boolean): Workflow['nodes'] {
+  const decisions = Object.keys(nodes)
+    .filter((name) => nodes[name].check)
+    .map((name) => listInformed(nodes, name).find((one) => (nodes[one].next ?? []).length > 1));
+  return mapNodes(nodes, (node, name) =>
+    decisions.includes(name) && isNew(name) && !hasVerdicts(node)
+      ? { ...node, ask: [...new Set([...(node.ask ?? []), 'rejection' as const])] }
+      : node,
   );
-  const nodes = mapNodes(imported.nodes, (node, name) =>
-    kept.includes(name) ? keepNode(imported, name, before.nodes[name]) : node,
-  );
-  const connected = connectChecks({ ...imported, nodes }).nodes;
-  const branched = mapNodes(connected, (node, name) => keepBranches(node, before.nodes[name]));
-  const isKept = (name: string): boolean => kept.includes(name) || branched[name] !== connected[name];
-  return { workflow: { ...imported, nodes: branched }, kept: Object.keys(nodes).filter(isKept) };
+}
+
+export interface KeptValues {
+  workflow: Workflow;
+  /** The nodes that have kept something, and those of them that were matched by their id alone. */
+  kept: string[];
+  byId: string[];
+  /** What the user had entered, and the new chart has no place for. */
+  dropped: string[];
+}
+
+export function keepValues(imported: Workflow, before: Workflow): KeptValues {
+  const { names, byId } = matchNodes(before, imported);
+  const earlier = new Map(Array.from(names, ([old, name]) => [name, withNewNames(before.nodes[old], names)]));
+  const carried = mapNodes(imported.nodes, (node, name) => {
+    const old = earlier.get(name);
+    if (!old) return node;
+    const valued = name !== START && listGiven(old).length > 0 ? keepNode(imported, name, old) : node;
+    return keepEndings(keepBranches(keepConditions(valued, old), old), old);
+  });
+  const hasNewArrows = (name: string): boolean =>
+    describeArrows(imported.nodes[name]) !== describeArrows(earlier.get(name) ?? {});
+  // Arrows that the user has regrouped may close a loop, or lead to a join, in another way.
+  const bounded = boundLoops(withQuestions(carried, hasNewArrows));
+  const joins = findJoins(bounded);
+  const nodes = mapNodes(bounded, (node, name) => ({ ...node, join: joins.get(name) }));
+
+  const kept = [...earlier]
+    .filter(
+      ([name, old]) =>
+        name !== START &&
+        (listGiven(old).length > 0 ||
+          JSON.stringify(carried[name].next) !== JSON.stringify(imported.nodes[name].next)),
+    )
+    .map(([name]) => name);
+  const dropped = Object.entries(before.nodes).flatMap(([old, node]) => {
+    const name = names.get(old);
+    if (name === undefined) return listGiven(node).length > 0 ? `the values of ${old}` : [];
+    const rejections = (one: WorkflowNode): number =>
+      (one.next ?? []).filter(({ ifRejected }) => ifRejected).length;
+    return [
+      ...(node.check && !nodes[name].check ? [`the check of ${old}`] : []),
+      ...(rejections(node) > rejections(nodes[name]) ? [`the arrow for rejections at ${old}`] : []),
+    ];
+  });
+  return {
+    workflow: { ...imported, nodes },
+    kept,
+    byId: byId.filter((name) => kept.includes(name)),
+    dropped,
+  };
 }

@@ -39,6 +39,7 @@ import {
   TEST_IN_CODE,
   TOOL_RESULT,
 } from './nodePatterns.ts';
+import { reachableAlong, linksFrom } from './shape.ts';
 import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
 
 /**
@@ -53,6 +54,8 @@ export const ASSUMED_TOKENS = { input: 1000, output: 300 } satisfies WorkflowNod
 /** In a smaller chart, all nodes may have one shape by chance. */
 const MIN_NODES_FOR_USUAL_SHAPE = 5;
 
+const STATED_KINDS = { model: 'modelCall', tool: 'tool', none: 'noWork' } as const;
+
 export const isWork = (kind?: NodeKind): boolean => kind === 'modelCall' || kind === 'tool';
 
 /** Whether the label names a language model, or the node has a style class such as "llm". */
@@ -62,6 +65,7 @@ const isMarkedAsModel = (node: ChartNode): boolean => namesModel(node) || LLM_ST
 interface Place {
   isFirst: boolean;
   isLast: boolean;
+  isOnLoop: boolean;
   /** An arrow leads from it to a node such as "End". */
   isBeforeEnd: boolean;
   /** Its shape is that of a terminal or of data, and the other steps have another. */
@@ -96,14 +100,18 @@ function namesData({ title, words, label }: ChartNode, place: Place): boolean {
  * The kind of a diamond. Most only test what the step before them has found, which is no work. `marksModels` says
  * that the chart's author marks model calls, so that a diamond without a mark is probably none.
  */
-function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels: boolean): NodeKind {
+function guessDecision(
+  node: ChartNode,
+  { before, isFirst, isOnLoop }: Place,
+  marksModels: boolean,
+): NodeKind {
   const { title, words, label } = node;
   if (isMarkedAsModel(node)) return 'modelCall';
   if (HUMAN_STEP.test(title) || INTERRUPT.test(label)) return QUESTION_MARK.test(label) ? 'noWork' : 'tool';
   if (TEST_IN_CODE.test(label) || FOR_EACH.test(words)) return 'noWork';
+  const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
   if (QUESTION_MARK.test(label) && !JUDGE.test(title)) {
     // A question such as "Relevant?" needs a model's judgement, unless the step before has made it.
-    const isJudged = before.some((one) => JUDGE.test(one.title) || CHECK.test(one.title));
     return QUALITY_WORD.test(words) && !marksModels && !isJudged ? 'modelCall' : 'noWork';
   }
   if (FLOW_CONTROL.test(title) || (isFirst && INPUT_NAME.test(title))) return 'noWork';
@@ -113,6 +121,8 @@ function guessDecision(node: ChartNode, { before, isFirst }: Place, marksModels:
     startsWithVerb(title) || (isVerb(title) && !before.some((one) => one.title.includes(title)));
   if (activity === 'code') return isCommand && !CHECK.test(title) ? 'tool' : 'noWork';
   if (activity === 'model' && !CHECK.test(title)) return 'modelCall';
+  // A check that sends work back does the judging itself, unless the step before it has.
+  if (CHECK.test(title) && isOnLoop && !isJudged) return 'modelCall';
   const isDecided = before.some((one) => ['model', 'either'].includes(readActivity(one) ?? ''));
   return marksModels || isDecided ? 'noWork' : 'modelCall';
 }
@@ -173,6 +183,7 @@ function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNod
   const area = /\b(?:agents|llms?|tools)$/.test(node.area) ? readPhrase(node.area) : undefined;
   const activity = own === 'model' || own === 'code' ? own : (readPeers(node, steps) ?? area);
   if (activity) return activity === 'model';
+  if (node.copies && own === 'either') return true;
   if (marksModelCalls(steps)) return false;
   if (own === 'either') return true;
   // Among known words, an unknown one mostly describes code, unless it names a role or a router's specialist.
@@ -194,6 +205,10 @@ function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode)
   return {
     isFirst: sourcesOf(name).every((source) => source === START),
     isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
+    isOnLoop: reachableAlong(
+      links,
+      linksFrom(links, name).map(({ target }) => target),
+    ).has(name),
     isBeforeEnd: links.some(({ source, target }) => source === name && target === END),
     isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isUsualShape,
     before: earlier.filter((source) => source !== name).flatMap((source) => nodes.get(source) ?? []),
@@ -204,6 +219,7 @@ function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode)
 function guessByPlace({ nodes, isLangGraph }: Chart, node: ChartNode, place: Place): NodeKind | undefined {
   const { shape, title } = node;
   if (shape === 'junction') return 'junction';
+  if (node.work) return STATED_KINDS[node.work];
   // Some authors draw their agents as cylinders.
   const isAgent = shape === 'store' && /\bagent$/.test(node.words);
   if (!isAgent && (shape === 'store' || shape === 'note'))

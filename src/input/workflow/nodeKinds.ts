@@ -28,13 +28,18 @@ export function workKindOf({ instant, tool }: WorkflowNode): WorkKind {
 
 /** Numbers that the new kind needs and the node lacks are marked as assumed. */
 function convert({ instant: _instant, tool: _tool, ...node }: WorkflowNode, kind: WorkKind): WorkflowNode {
-  const { join, next, optional, assumed = [] } = node;
+  const { id, label, join, meeting, next, optional, judges, ask, assumed = [] } = node;
   if (kind === 'none')
     return {
       instant: true,
+      id,
+      label,
       join,
+      meeting,
       next,
       optional,
+      judges,
+      ask,
       assumed: assumed.filter((key) => !WORK_FIELDS.includes(key)),
     };
   const added = (['seconds', 'input', 'output'] as const).filter((key) => !(key in node));

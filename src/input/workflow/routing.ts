@@ -115,7 +115,31 @@ const hasAlternatives = ({ shape }: ChartNode, links: readonly Link[]): boolean 
 
 /** Tries the ways to read the arrows of the node `name`, from the most specific to the most general. */
 export function guessRouting(chart: ClassifiedChart, name: string, node: ChartNode): Routing {
-  const outgoing = chart.links.filter(({ source }) => source === name);
+  const links = chart.links.filter(({ source }) => source === name);
+  const failures = links.filter(({ meaning }) => meaning === 'failure');
+  const routing = routeLinks(
+    chart,
+    links.filter((link) => !failures.includes(link)),
+    node,
+  );
+  const onFailure =
+    failures.length > 0 ? [{ to: targetsOf(failures), label: toBranchLabel(failures[0]) || 'failure' }] : [];
+  return { ...routing, next: [...routing.next, ...onFailure].map((branch) => withLabels(branch, links)) };
+}
+
+/** Keeps the text of each arrow that the branch's own label does not give. */
+function withLabels(branch: Branch, links: readonly Link[]): Branch {
+  const { to, label = '' } = branch;
+  const texts = to.map((name) => {
+    const own = links.filter(({ target }) => target === name).map(toBranchLabel);
+    return own.includes(label) ? label : (own.at(0) ?? label);
+  });
+  if (to.length === 1) return texts[0] ? { ...branch, label: texts[0] } : branch;
+  const others = to.flatMap((name, i) => (texts[i] === label ? [] : [[name, texts[i]]]));
+  return others.length > 0 ? { ...branch, labels: Object.fromEntries(others) } : branch;
+}
+
+function routeLinks(chart: ClassifiedChart, outgoing: readonly Link[], node: ChartNode): Routing {
   if (isExported(chart, outgoing, node)) return { ...routeExported(chart, outgoing, node), sideEffects: [] };
   const arrows = splitArrows(chart, outgoing, node);
   const { main, sideEffects } = arrows;

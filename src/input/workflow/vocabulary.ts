@@ -124,6 +124,15 @@ export const REPEATS_PER_ITEM = contains(
 );
 /** As in "Worker ×N" or "for each topic". */
 export const MANY_COPIES = /(?:×|\bx) ?[NnKk]\b|\b[NnKk] ?×|\b(?:[Ff]or [Ee]ach|FOR EACH)\b/;
+/** As in "Solver ×5", "Solver (x5)" or "5× solver". */
+const COUNTED_COPIES = /(?:(?<!\d ?)×|[ (]x) ?(\d{1,3})(?![\w.%])|^(\d{1,3}) ?[×x] (?!\d)/;
+
+/** The number of copies that a label states, unless it counts repeats. */
+export function readCopies(label: string): number | undefined {
+  const [, after, before] = COUNTED_COPIES.exec(label) ?? [];
+  const count = Number(after ?? before);
+  return count > 1 && !/\b(?:max|up to|retr|repeat|loop|round|iter)/i.test(label) ? count : undefined;
+}
 export const ONE_PER_ITEM = either(
   // "one writer per section", but not "1 request per second"
   /\b(?:one|1|parallel) (?:\S+ ){0,3}per (?!second|minute|run|turn|request)/,
@@ -138,26 +147,6 @@ export const ONE_PER_ITEM = either(
 );
 /** LangGraph's `Send`, as the label of an arrow. */
 export const SEND = /^Send(?:$|\(| API)/;
-
-// Limits of loops.
-
-const LOOP_UNIT = anyOf('steps iterations rounds loops cycles turns times retries attempts tries');
-/** As in "max", "max_retries=" or "up to". */
-const LIMIT_WORDS = /\b(?:max(?:imum)?(?:[ _](?:retries|attempts|iterations|rounds))?|up to|at most)[ :=]*/;
-/** As in "attempts <" or "retry_count >=". */
-const COUNTER_TEST =
-  /(?:retr(?:y|ies)|attempts?|iter(?:ations?)?|rounds?|loops?|revisions?)(?:[ _]count)? ?(?:<=?|≤|>=|≥) ?/;
-/** One or two digits that are not the start of a longer number, a percentage or a decimal. */
-const SMALL_COUNT = /(\d{1,2})(?![\d%]|\.\d)/;
-/** Captures the 3 in "retry, max 3" or "attempts < 3". */
-export const REPEAT_LIMIT = new RegExp(
-  `(?:${LIMIT_WORDS.source}|${COUNTER_TEST.source})${SMALL_COUNT.source}`,
-  'i',
-);
-/** As in "max 5 steps", which says what it counts, unlike "max 5" or "up to 5 pages". */
-export const LOOP_LIMIT = new RegExp(
-  `\\b(?:max(?:imum)?|up to|at most) (?:\\d{1,2} ?x|\\d{1,2} ${LOOP_UNIT}|${LOOP_UNIT} \\d{1,2})\\b`,
-);
 
 // Numbers in labels, which may be the share of runs that take an arrow, or a threshold.
 

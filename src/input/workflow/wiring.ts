@@ -3,7 +3,14 @@
  * branches. A run takes one of them, with probability `p` and at most `atMost` times, and starts all nodes in its
  * `to`.
  */
-import { type Branch, END, START, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
+import {
+  type AssumableField,
+  type Branch,
+  END,
+  START,
+  type Workflow,
+  type WorkflowNode,
+} from '../../engine/contract/workflow.ts';
 import type { Condition } from '../../engine/contract/workflowArrows.ts';
 import { findLoopBranches, reachableFrom, type Successors } from './shape.ts';
 
@@ -23,6 +30,15 @@ export const successorsOf = (
 
 export const mapNodes = (nodes: Nodes, change: (node: WorkflowNode, name: string) => WorkflowNode): Nodes =>
   Object.fromEntries(Object.entries(nodes).map(([name, node]) => [name, change(node, name)]));
+
+/** Adds the fields that are set to true to the node's list of assumed fields, in the order given. */
+export function markAssumed(
+  node: WorkflowNode,
+  fields: Partial<Record<AssumableField, boolean>>,
+): WorkflowNode {
+  const keys = (Object.keys(fields) as AssumableField[]).filter((key) => fields[key]);
+  return keys.length > 0 ? { ...node, assumed: [...new Set([...(node.assumed ?? []), ...keys])] } : node;
+}
 
 export const findReached = (nodes: Nodes): Set<string> => reachableFrom(successorsOf(nodes), [START]);
 
@@ -55,13 +71,12 @@ export const goRoundOnce = (looping: readonly string[], leaving: readonly string
 export function boundLoops(nodes: Nodes, stated?: readonly (readonly string[])[]): Nodes {
   const loops = findLoopBranches(successorsOf(nodes, isUnbounded), stated);
   return mapNodes(nodes, (node) => {
-    const { next = [], assumed = [] } = node;
+    const { next = [] } = node;
     if (!next.some(({ to }) => loops.has(to))) return node;
-    return {
-      ...node,
-      next: next.map((branch) => (loops.has(branch.to) ? { ...branch, atMost: ASSUMED_REPEATS } : branch)),
-      assumed: [...new Set([...assumed, 'next' as const, 'loop' as const])],
-    };
+    const bounded = next.map((branch) =>
+      loops.has(branch.to) ? { ...branch, atMost: ASSUMED_REPEATS } : branch,
+    );
+    return markAssumed({ ...node, next: bounded }, { next: true, loop: true });
   });
 }
 

@@ -19,6 +19,7 @@ import { type ColumnChoice, type ImportOptions, kindOfPath, pathOfKind } from '.
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
+import { listLine } from '../../input/workflow/guesses.ts';
 import { keepValues } from '../../input/workflow/keptValues.ts';
 import { withModelsOf } from '../../input/workflow/nodeKinds.ts';
 import { CHART_FORMAT } from '../../input/workflow/normalize.ts';
@@ -61,13 +62,14 @@ function withoutExampleValues(current: Scenario, exampleId?: string): Scenario {
   };
 }
 
-/** A chart holds no numbers, so its nodes keep those that the user has entered under the same names. */
+/** A chart holds no numbers, so its nodes keep those that the user has entered for the same nodes. */
 function withKeptValues(imported: ImportedData, current: Scenario): ImportedData {
   const { kind, text, report } = imported;
   if (kind !== 'workflow' || report.format !== CHART_FORMAT || !customWorkflowOf(current)) return imported;
-  const { workflow, kept } = keepValues(JSON.parse(text), readWorkflow(current));
+  const { workflow, kept, byId, dropped } = keepValues(JSON.parse(text), readWorkflow(current));
+  const lines = { 'Kept your values for': kept, 'Matched by their id alone': byId, Dropped: dropped };
+  report.warnings.unshift(...Object.entries(lines).flatMap(([line, items]) => listLine(line, items)));
   if (kept.length === 0) return imported;
-  report.warnings.unshift(`Kept your values for: ${kept.join(', ')}.`);
   const merged = JSON.stringify(workflow);
   return { ...imported, text: merged, values: { ...imported.values, [pathOfKind(kind)]: merged } };
 }

@@ -121,7 +121,7 @@ it('keeps the values of nodes that a new chart names alike', () => {
   expect(kept).toEqual(['Planner', 'Reviewer']);
   expect(stored(workflow).nodes).toMatchObject({
     Planner: { seconds: 9, accuracy: 0.9 },
-    Reviewer: { check, next: [{ to: [WORKER], ifRejected: true }, { to: ['Writer'] }] },
+    Reviewer: { check, next: [{ to: ['Writer'] }] },
   });
 });
 
@@ -133,6 +133,8 @@ describe('a second paste of the same chart', () => {
   it.each([TEAM, LOOPED])('leaves a divided job, its repeats and what is read as they were', (chart) => {
     let edited = choose(importWorkflow(chart), WORKER, 'Copies', 'Divide one job');
     edited = withCheckRates(withAccuracy(edited, WORKER, 0.6), 'Reviewer', check);
+    if (chart === TEAM)
+      edited = choose(edited, 'Reviewer', 'Arrow for rejections', `A new one, back to ${WORKER}`, false);
     edited = fieldOf(edited, 'Reviewer', repeats).set('5');
     edited = choose(edited, 'Reviewer', 'Reads its predecessors’ output', 'No');
     const { nodes } = paste(chart, edited);

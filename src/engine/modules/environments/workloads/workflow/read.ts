@@ -113,7 +113,7 @@ const next = listOf(
       ifUsedUp: oneOf(true, false),
       ends: oneOf(...endings),
       label: name,
-      labels: recordOf(name),
+      labels: recordOf(text),
       added: oneOf(true, false),
     },
     'to',

@@ -1,0 +1,320 @@
+/** A chart with rates gives the figures of a calculation by hand. */
+import { describe, expect, it } from 'vitest';
+import { withCondition } from '../../src/app/playground/editors/roles/store/meaning.ts';
+import type { Workflow } from '../../src/engine/contract/workflow.ts';
+import { listArrows, listOpenQuestions } from '../../src/engine/contract/workflowArrows.ts';
+import { keepValues } from '../../src/input/workflow/keptValues.ts';
+import { to, workflowOf } from '../engine/modules/environments/workloads/workflow/helpers.ts';
+import {
+  importWorkflow,
+  measure,
+  nodesOf,
+  outline,
+  readChartFile,
+  warningsOf,
+  withRates,
+} from './flowchartHelpers.ts';
+
+const chart = (...lines: string[]): string => ['flowchart TD', ...lines].join('\n');
+const PERFECT = { catches: 1, falseRejections: 0 };
+
+function expectNear(value: number, near: number, within = 2.5): void {
+  expect(Math.abs(value - near), `${value} for ${near}`).toBeLessThanOrEqual(within);
+}
+
+const conditionsOf = (workflow: Workflow, name: string) =>
+  Object.fromEntries(
+    listArrows(workflow).flatMap(({ source, target, when }) => (source === name ? [[target, when]] : [])),
+  );
+
+it.each(JSON.parse(readChartFile('rated.json')))(
+  '$file has its figures',
+  ({ file, rates, expect: figures }) => {
+    const imported = importWorkflow(readChartFile(file));
+    const rated = withRates(imported, rates);
+    expect(outline(rated)).toEqual(outline(imported));
+    expect(listOpenQuestions(rated)).toEqual([]);
+    const measured = measure(rated);
+    for (const key of ['success', 'calls'] as const) {
+      const figure = figures[`environment.${key}`];
+      if (figure) expectNear(measured[key], figure.near, figure.within);
+    }
+  },
+);
+
+it.each([
+  ['attempts-are-not-repeats.mmd', 4.88, 0.12],
+  ['inner-loop-starts-afresh.mmd', 16.787, 0.6],
+  ['counter-is-no-coin.mmd', 5, 0.2],
+  ['limit-in-the-title.mmd', 9.371, 0.3],
+  ['times-five.mmd', 6, 0],
+  ['pydantic-graph-map.mmd', 6, 0],
+  ['conditional-arrows-meet-at-fan-in.mmd', 4, 0],
+  ['agentflow.mmd', 2, 0],
+  ['swimlane.mmd', 3, 0],
+  ['embedded-flowchart.mmd', 4, 0],
+])('%s makes %d calls for each served run', (file, calls, within) => {
+  expectNear(
+    measure(importWorkflow(readChartFile(file)), { width: 4 }, within ? 2620 : 5).calls,
+    calls,
+    within,
+  );
+});
+
+it('does not serve a run that ends at "Failed", and says so', () => {
+  const text = readChartFile('runs-end-at-failed.mmd');
+  expectNear(measure(importWorkflow(text)).failed, 30);
+  expect(warningsOf(text)).toContain('Assumed to fail the run: Failed → end.');
+});
+
+describe('a decision', () => {
+  it.each([
+    ['Approved?', 'yes', 'no'],
+    ['Errors found?', 'no', 'yes'],
+    ['Review', 'no issues', 'issues'],
+    ['Grade', 'grounded', 'not grounded'],
+    ['Review', 'approved=true', 'approved=false'],
+    ['Judge', 'score >= 8', 'score < 8'],
+    ['Judge', 'ship', 'needs work'],
+  ])('"%s" approves with "%s" and rejects with "%s"', (question, approval, rejection) => {
+    const text = chart(`Write --> d{"${question}"}`, `d -->|"${rejection}"| a`, `d -->|"${approval}"| b`);
+    expect(conditionsOf(importWorkflow(text), question)).toEqual({ a: 'rejected', b: 'approved' });
+  });
+
+  it('is no verdict where it routes, or calls tools', () => {
+    const routed = importWorkflow(chart('Write --> d{Easy?}', 'd -->|yes| a', 'd -->|no| b'));
+    expect(conditionsOf(routed, 'Easy?')).toEqual({ a: 'always', b: 'always' });
+    const agent = importWorkflow(chart('__start__ --> agent -.-> tools & __end__', 'tools --> agent'));
+    expect(conditionsOf(agent, 'agent')).toEqual({ tools: 'always', end: 'always' });
+  });
+
+  it('without words rejects along its loop', () => {
+    const workflow = importWorkflow(
+      chart('Start --> Write --> Review --> Publish & Mend', 'Mend --> Review'),
+    );
+    expect(conditionsOf(workflow, 'Review')).toEqual({ Publish: 'approved', Mend: 'rejected' });
+  });
+
+  it('is asked about once there is a rate, if neither words nor shape tell', () => {
+    const text = chart('Write --> j{Judge}', 'j --> a & b');
+    expect(listOpenQuestions(importWorkflow(text))).toEqual([]);
+    expect(listOpenQuestions(withRates(importWorkflow(text), { Write: 0.5 }))).toEqual([
+      { node: 'Judge', topic: 'rejection' },
+    ]);
+    expect(warningsOf(text)).toContain(
+      'Nothing tells which arrow a rejection takes, so all go by chance: Judge.',
+    );
+  });
+
+  it('goes by its stated chance until the check has rates, and may do no work', () => {
+    const text = chart('Start --> Write --> t{Tests pass?}', 't -->|no 20%| Write', 't -->|yes 80%| End');
+    expect(nodesOf(text)['Tests pass?']).toMatchObject({ instant: true, judges: true });
+    const unchecked = measure(withRates(importWorkflow(text), { Write: 0.5 }));
+    expectNear(unchecked.calls, 1.24, 0.04);
+    expectNear(unchecked.success, 50);
+    expectNear(
+      measure(withRates(importWorkflow(text), { Write: 0.5, 'Tests pass?': PERFECT })).success,
+      87.5,
+    );
+  });
+
+  it('hands the job to another model when the tries are used up', () => {
+    const text = chart(
+      'Start --> Write --> Review',
+      'Review -->|ok| End',
+      'Review -->|retry| Write',
+      'Review -->|after 2 attempts| l[Large LLM] --> End',
+    );
+    const rated = withRates(importWorkflow(text), { Write: 0.5, Review: PERFECT, 'Large LLM': 0.8 });
+    expectNear(measure(rated).success, 75 + 25 * 0.8);
+  });
+});
+
+describe('parallel results', () => {
+  const rates = { 'Solver 1': 0.9, 'Solver 2': 0.6, 'Solver 3': 0.3 };
+  const meetAt = (label: string): Workflow =>
+    withRates(
+      importWorkflow(chart(`Start --> a[Solver 1] & b[Solver 2] & c[Solver 3] --> m[${label}] --> End`)),
+      rates,
+    );
+
+  it('vote with their own accuracies', () => {
+    expectNear(measure(meetAt('Majority vote')).success, 100 * (0.54 + 0.27 + 0.18 - 2 * 0.162));
+  });
+
+  it('are picked from by a check, and at random without one', () => {
+    expectNear(measure(meetAt('Pick the best')).success, 60);
+    expectNear(
+      measure(withRates(meetAt('Pick the best'), { 'Pick the best': PERFECT })).success,
+      100 * (1 - 0.1 * 0.4 * 0.7),
+    );
+  });
+
+  it('are asked about if they may be rivals', () => {
+    expect(listOpenQuestions(meetAt('Aggregate'))).toEqual([{ node: 'Aggregate', topic: 'meeting' }]);
+  });
+
+  it('of copies vote too', () => {
+    const workflow = importWorkflow(chart('Start --> s[LLM solver ×N] --> m[Majority vote] --> End'));
+    expectNear(measure(withRates(workflow, { 'LLM solver ×N': 0.7 }), { width: 4 }).success, 78.4);
+  });
+
+  it('of several checks on one draft may vote on it', () => {
+    const check = { check: { catches: 0.6, falseRejections: 0 }, next: to('vote') };
+    const vote = {
+      join: ['a', 'b', 'c'],
+      meeting: 'majority',
+      next: [{ to: ['write'], ifRejected: true, atMost: 1 }, { to: ['end'] }],
+    } as const;
+    const workflow = workflowOf({
+      write: { accuracy: 0.5, next: to('a', 'b', 'c') },
+      a: check,
+      b: check,
+      c: check,
+      vote,
+    });
+    expectNear(measure(workflow).success, 50 + 25 * 0.648);
+  });
+});
+
+describe('a stored workflow', () => {
+  const review = (atMost: number) => ({
+    check: PERFECT,
+    next: [{ to: ['agent'], ifRejected: true, atMost }, { to: ['end'] }],
+  });
+
+  it('repairs an agent with a loop of tools', () => {
+    const agent = {
+      accuracy: 0.7,
+      next: [
+        { to: ['tools'], p: 1, atMost: 1 },
+        { to: ['review'], p: 0 },
+      ],
+    };
+    const workflow = workflowOf({ agent, tools: { tool: true, next: to('agent') }, review: review(1) });
+    expectNear(measure(workflow).success, 49 + 51 * 0.7);
+  });
+
+  it('does not take a logged draft that was redone for a final result', () => {
+    const workflow = workflowOf({
+      agent: { accuracy: 0.5, next: to('review', 'log') },
+      log: { instant: true },
+      review: review(2),
+    });
+    expectNear(measure(workflow).success, 87.5);
+  });
+});
+
+describe('a chart that is pasted again', () => {
+  const paste = (text: string, before: Workflow) =>
+    JSON.parse(JSON.stringify(keepValues(importWorkflow(text), before)));
+  const TICKETS = chart(
+    'S([Ticket]) --> R{Router LLM}',
+    'R -->|30%| Q[Quick answer LLM]',
+    'R -->|70%| P[Planner] --> W[Worker ×N] --> M[Writer] --> F{Fact check}',
+    'F -->|fail| M',
+    'F -->|pass| T{Tone review}',
+    'T -->|fail| M',
+    'T -->|pass| E([Done])',
+    'Q --> E',
+  );
+  const tickets = withRates(importWorkflow(TICKETS), {
+    'Router LLM': 0.95,
+    'Quick answer LLM': 0.8,
+    Planner: 0.9,
+    'Worker ×N': 0.95,
+    Writer: 0.6,
+    'Fact check': { catches: 0.7, falseRejections: 0.1 },
+    'Tone review': { catches: 0.4, falseRejections: 0.2 },
+  });
+
+  it('has model calls for its workers and its checks', () => {
+    expect(tickets.nodes['Worker ×N']).toMatchObject({ copies: 'width', input: 1000 });
+    expect(tickets.nodes['Fact check']).toMatchObject({ judges: true, input: 1000 });
+    expect(listOpenQuestions(tickets)).toEqual([]);
+    expectNear(measure(tickets, { width: 4 }).success, 63);
+  });
+
+  it('loses the loops that were removed, and reports them', () => {
+    const { workflow, dropped } = paste(TICKETS.replaceAll(/.*fail.*\n/g, ''), tickets);
+    expectNear(measure(workflow, { width: 4 }).success, 52);
+    expect(listOpenQuestions(workflow)).toEqual([]);
+    expect(dropped).toEqual([
+      'the arrow for rejections at Fact check',
+      'the arrow for rejections at Tone review',
+    ]);
+  });
+
+  it('keeps the rates of a relabelled node, and reports those of a removed one', () => {
+    const { workflow, byId, dropped } = paste(
+      TICKETS.replace('[Writer]', '[Answer writer]').replace('P[Planner] --> ', ''),
+      tickets,
+    );
+    expect(workflow.nodes['Answer writer'].accuracy).toBe(0.6);
+    expect({ byId, dropped }).toEqual({ byId: ['Answer writer'], dropped: ['the values of Planner'] });
+  });
+
+  it('tells namesakes apart by their ids', () => {
+    const text = readChartFile('same-label-twice.mmd');
+    const rated = withRates(importWorkflow(text), { LLM: 0.9, 'LLM 2': 0.2 });
+    const { workflow } = paste(text.replace('a[LLM]\n  b[LLM]', 'b[LLM]\n  a[LLM]'), rated);
+    expect(workflow.nodes.LLM).toMatchObject({ id: 'b', accuracy: 0.2 });
+    expectNear(measure(workflow).success, 83);
+  });
+
+  it('keeps the arrow that the user has chosen', () => {
+    const text = readChartFile('escalation-is-listed-first.mmd');
+    const imported = importWorkflow(text);
+    const chosen = withCondition(
+      imported,
+      listArrows(imported).find(({ label }) => label === 'pass')!,
+      'rejected',
+    );
+    expect(conditionsOf(paste(text, chosen).workflow, 'Judge the answer')).toEqual({
+      end: 'rejected',
+      'Large LLM answers': 'approved',
+    });
+  });
+});
+
+describe('an agentflow', () => {
+  const text = `agentflow-beta LR
+    connector mail["Mail API"]
+    global
+      guide["Style guide"]@{ shape: refdoc }
+    end
+    flow team["Team"]@{ view: collapsed }
+      fetch["Fetch the page"] --> send["Summarise"]@{ shape: action }
+      fetch --x stop["Aborted"]@{ shape: input }
+      fetch -.- guide
+      send -.- mail
+    end`;
+
+  it('states what does the work, and its references start nothing', () => {
+    const nodes = nodesOf(text);
+    expect(nodes['Fetch the page']).toMatchObject({
+      input: 1000,
+      assumed: expect.not.arrayContaining(['kind']),
+    });
+    expect(nodes.Summarise.tool).toBe(true);
+    expect(outline(text)).toMatchObject({ start: 'Fetch the page', Summarise: 'end' });
+  });
+
+  it('takes its failure path instead of the others', () => {
+    expect(outline(text)['Fetch the page']).toBe('Summarise | Aborted');
+  });
+});
+
+it('reads an embedded diagram of another type as one node, and refuses one that does not end', () => {
+  const text =
+    'stateDiagram\n[*] --> auth\nmermaid auth["Sign in"] {\n  sequenceDiagram\n  A->>B: hi\n}\nauth --> [*]';
+  expect(outline(text)).toEqual({ start: 'Sign in', 'Sign in': 'end' });
+  expect(() => importWorkflow(text.replace('\n}', ''))).toThrow('"auth" does not end');
+});
+
+it('keeps the label of each arrow', () => {
+  const arrows = listArrows(
+    importWorkflow(chart('Split -->|tables| a -->|rows| Merge', 'Split -->|prose| b --> Merge')),
+  );
+  expect(arrows.flatMap(({ label }) => label ?? [])).toEqual(['tables', 'prose', 'rows']);
+});
