@@ -429,7 +429,7 @@ describe('learners that share', () => {
 it('names a design that another module leaves with nothing to compare', async () => {
   const controller = await openExample('plumtree');
   const { catalog, document } = controller.state;
-  await chooseModule(controller, 'protocol', 'flooding');
+  await chooseModule(controller, 'protocol', 'push-sum');
   expect(controller.state.document.pinned).toEqual([]);
   expect(controller.state.report?.lines.join()).toContain(
     `“${runLabels(catalog, document)[1]}” can no longer`,

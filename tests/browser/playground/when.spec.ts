@@ -55,7 +55,18 @@ test('the arrows move the dot and stop at the edges, and the map stays beside Wh
   await playground.chart('Map').hover();
   await playground.click('Export Map');
   const csv = await playground.download('Data as CSV');
-  expect(csv).toMatch(/^20000,1000,Gossip,1\.\d+,[\d.]+,6,0,Best\s*$/m);
+  expect(csv).toMatch(/^20000,1000,Gossip,1\.\d+,[\d.]+,6,0,Best,Gossip\b/m);
+});
+
+test('the dot passes over a cell in which two runs would be the same', async ({ playground, page }) => {
+  await playground.openExample('commons');
+  await playground.click('When?');
+  await page.getByRole('listbox', { name: 'Map cells' }).getByRole('option').first().click();
+  await expect(page.getByText('“Pay for the harm” has these settings already.')).toBeVisible();
+  await expect(page.locator('.playground-pane .playground-run-name')).toHaveText([
+    'Each for itself',
+    'Pay for the harm',
+  ]);
 });
 
 test('a row of the start page’s map sets its switches', async ({ playground, page }) => {
