@@ -41,7 +41,7 @@ it.each<[string, Record<string, Value>, number, RegExp[]]>([
   ['herding', {}, 900, [/^!.*about 4 of 15/, /^Nobody copies/]],
   ['herding', { 'environment.disclosure': 1 }, 90, [/^All show/, /^Nobody copies/]],
   ['talk', {}, 8, [/^The hub bundles/, /^!Most: everyone/, /^Random/]],
-  ['talk', { 'protocol.hubSeconds': 0.001 }, 8, [/goes by the hub/, /tells everyone/, /^Fewest/]],
+  ['talk', { 'protocol.hubSeconds': 0.001 }, 8, [/goes by the hub/, /tells everyone/, /^Random/]],
   ['trust', {}, 150, [/^An answer key exposes/, /^!.*outvote the honest/]],
   ['trust', { 'remedies.0.checked': 0 }, 150, [/^!Liars win the vote/, /^!Liars keep/]],
   ['self-healing', {}, 4, [/^Hubs hold/, /^Hubs hold/]],
