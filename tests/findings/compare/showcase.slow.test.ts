@@ -19,7 +19,7 @@ it.each(sampled(hosted, ({ id }) => id, 4))(
     const document = (await prepareShowcase(catalog, family, id, chooseModule)) ?? expect.unreachable();
     expect(document.example).toBe(example);
     const { runs } = await readHeaders(document);
-    const lead = expect.stringMatching(/^(Better|Faster|Cheaper)$/);
+    const lead = expect.stringMatching(/^(Better|Faster|Cheaper|Fewer messages)$/);
     expect(runs.map(({ mark }) => mark)).toEqual(family === 'faults' ? [undefined, lead] : [lead, undefined]);
   },
 );
