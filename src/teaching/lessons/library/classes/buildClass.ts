@@ -1,4 +1,5 @@
 /** The frame that the six classes share: a claim, demonstrations that test it, a verdict, and homework. */
+import type { DisplaySettings } from '../../../../content/schema/display.ts';
 import type { ViewSettings } from '../../../../content/schema/document.ts';
 import { courseClasses } from '../../course.ts';
 import type { BuiltInLesson, Prediction, Step } from '../../lesson.ts';
@@ -33,17 +34,18 @@ interface ClassPlan {
 interface StepChanges extends Partial<Omit<Step, 'prediction' | 'playground'>> {
   prediction?: Partial<Prediction>;
   view?: ViewSettings;
+  display?: DisplaySettings;
 }
 
 /** A step of another lesson, by its number, with the words that a class gives it. */
 export function reuse({ lesson }: BuiltInLesson, number: number, changes: StepChanges = {}): Step {
   const { prediction, playground, ...step } = lesson.steps[number - 1];
-  const { prediction: reworded, view, ...others } = changes;
+  const { prediction: reworded, view, display = playground?.display, ...others } = changes;
   return {
     ...step,
     ...others,
     ...(prediction && { prediction: { ...prediction, ...reworded } }),
-    ...(playground && { playground: { ...playground, view: { ...playground.view, ...view } } }),
+    ...(playground && { playground: { ...playground, display, view: { ...playground.view, ...view } } }),
   };
 }
 

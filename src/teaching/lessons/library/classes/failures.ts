@@ -87,6 +87,7 @@ export const failuresClass = buildClass({
       minutes: 8,
       ...reuse(robustness, 5, {
         title: 'An attack on the hubs',
+        display: { figures: ['remedies.0.joined'], labels: { 'remedies.0.joined': 'New links built' } },
         text: 'This network of 100 agents has many redundant paths. At 5 s, an attacker crashes the 20 best-connected agents. With “No healing”, the other 80 keep only the links that are left.',
         prediction: {
           prompt: 'Without healing, how many of the 80 stay connected in one piece?',

@@ -111,8 +111,7 @@ export const sharingClass = buildClass({
         prompt: 'How many tries does it take with one team score?',
         options: ['About 10 as well', 'About 50', 'Over 300'],
         answer: 2,
-        // The captions of the comparison would give the answer away.
-        picture: 'network',
+        picture: 'compare',
         explanation:
           'About 460. An agent’s choice is one of 64 in the mean, so it can hardly tell whether that choice helped. This is the credit assignment problem.',
       },
