@@ -123,6 +123,8 @@ it.each([
   ['the site had a short blip this morning and then never came back up', 'example=retry-storm'],
   ['how do a bunch of computers decide who is in charge', 'example=raft"'],
   ['the wifi is flaky and half of what I send never arrives', 'example=erasure-coding'],
+  ['course', '"lessons"'],
+  ['do microservices scale better', 'lessons/class-2'],
   ['we doubled the number of servers last week and it barely got any faster', 'example=how-far'],
 ])('"%s" has %s among the first three results', (query, target) => {
   expect(JSON.stringify(topThree(query).map((item) => item.target))).toContain(target);

@@ -65,9 +65,10 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
     {
       kind: 'Section',
       title: 'Lessons',
-      description: 'A course of six classes with teacher’s notes and homework, to teach or to take alone.',
+      description:
+        'A course of six classes of 50 minutes, with notes and homework, to teach or to take alone.',
       keywords:
-        'lecture, teach, class, classroom, course, syllabus, curriculum, students, undergrads, professor, seminar, activity, exercise, first years, second years, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
+        'lecture, teach, class, classroom, course, syllabus, curriculum, 50 minutes, students, undergrads, professor, seminar, activity, exercise, first years, second years, homework, assignment, worksheet, slides, projector, quiz, tutorial, beginner',
       target: 'lessons',
     },
     {
