@@ -14,6 +14,7 @@ import { processCases } from './processes.ts';
 import { rumourOwnCases } from './rumour.ts';
 import { faultCases } from './faults.ts';
 import { remedyCases } from './remedies.ts';
+import { retryCases } from './retries.ts';
 import { teamCases } from './teams.ts';
 import { turnCases } from './turns.ts';
 import { workflowCases } from './workflows.ts';
@@ -26,6 +27,7 @@ export const experiments: readonly Experiment[] = [
   ...handoffCases,
   ...notebookCases,
   ...workflowCases,
+  ...retryCases,
   ...turnCases,
   ...rumourOwnCases,
   ...federatedOwnCases,
