@@ -131,7 +131,8 @@ const withUsersNames = (key: string, param: Param, choice: Choice): Param =>
 export const isSameParam = (a: Param | undefined, b: Param | undefined): boolean =>
   a?.item ? a.item.label === b?.item?.label : a?.label === b?.label;
 
-const impliedValue = (choice: Choice, key: string): Value | undefined =>
+/** What a workflow's nodes give a parameter that the scenario does not set. */
+export const impliedValue = (choice: Choice, key: string): Value | undefined =>
   workflowFactsOf(choice)?.impliedValues?.[key];
 
 /** The parameters of a module that apply with its current settings. */

@@ -1,10 +1,12 @@
+import { findMendedShare } from '../../analysis/attempts/mending.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
 import { defineExamples } from './define.ts';
 import { type DesignResult, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
-import { because, findFinalLead, sizeOf } from './lines.ts';
+import { findFinalLead, pointAt } from './lines.ts';
 
-const VARIATION = 'environment.correlation';
+const RETRY_SUCCESS = 'environment.retrySuccess';
+const CATCHES = 'environment.strongCatches';
 const STRONG_FOR = 'environment.strongFor';
 const COST = 'environment.cost-per-success';
 const OUT_OF_RETRIES = 'environment.still-rejected';
@@ -12,6 +14,9 @@ const UNNOTICED = 'environment.unnoticed';
 
 /** Costs within this factor of each other are called equal. */
 const SIMILAR_COST = 1.1;
+
+/** The share at which the lines cross is known to about this many points. */
+const SHARE_STEP = 5;
 
 const team: Workflow = {
   nodes: {
@@ -60,36 +65,51 @@ const costOf = ({ now }: DesignResult): number => now.metric(COST);
 const findCheaper = (a: DesignResult, b: DesignResult): DesignResult | undefined =>
   [a, b].find((design) => SIMILAR_COST * costOf(design) < costOf(design === a ? b : a));
 
+/** The share of wrong parts that a cheap retry mends where the reviewer's line crosses the workers' for good. */
+function findBreakEven(workers: DesignResult, reviewer: DesignResult): string | undefined {
+  const leads = reviewer.points.map(({ at, mean }) => ({ at, lead: mean - pointAt(workers, at).mean }));
+  const behind = leads.findLastIndex(({ lead }) => lead < 0);
+  if (behind < 0 || behind === leads.length - 1) return undefined;
+  const [below, above] = leads.slice(behind);
+  const crossing = below.at + ((above.at - below.at) * below.lead) / (below.lead - above.lead);
+  const share = findMendedShare(
+    JSON.parse(String(reviewer.setting('environment.graph'))),
+    reviewer.setting,
+    crossing,
+  );
+  return share === undefined ? undefined : `${SHARE_STEP * Math.round((100 * share) / SHARE_STEP)}%`;
+}
+
 function wordRoles(finding: Finding): Wording | undefined {
   if (finding.designs.length !== 2) return undefined;
   const [workers, reviewer] = finding.designs;
   const theWorkers = named(workers, 'workers');
   const theReviewer = named(reviewer, 'reviewer');
   const cheaper = findCheaper(workers, reviewer);
+  const breakEven = findFinalLead(finding, reviewer) && findBreakEven(workers, reviewer);
   if (finding.winner === reviewer) {
-    const price = cheaper === reviewer && ' That also costs less.';
-    return say`The ${theReviewer} deserves the strong model${because(finding, true, 'a cheap retry usually mends a part that it catches')}.${price}`;
+    const condition = breakEven && `, as long as a cheap retry mends over ${breakEven}`;
+    return say`The ${theReviewer} deserves the strong model${condition}.${cheaper === reviewer && ' That also costs less.'}`;
   }
-  const lead = findFinalLead(finding, reviewer);
-  const later =
-    lead &&
-    lead.from > finding.at &&
-    say` With ${sizeOf(lead.from, 'part')} or more, the ${theReviewer} wins.`;
   if (finding.winner === workers) {
     const runsOut = reviewer.now.metric(OUT_OF_RETRIES) > reviewer.now.metric(UNNOTICED);
-    return say`The ${theWorkers} deserve the strong model${because(finding, runsOut, 'cheap ones keep failing a hard part')}.${later}`;
+    const cause = runsOut
+      ? say` A strong ${theReviewer} finds mistakes, but too few get mended.`
+      : say` Too many mistakes get past a strong ${theReviewer}.`;
+    const condition = breakEven && `, unless a cheap retry mends over ${breakEven}`;
+    return say`The ${theWorkers} deserve the strong model${condition}.${!finding.hasOtherSettings && cause}`;
   }
   const price =
     cheaper &&
     say`, but ${named(cheaper, cheaper === reviewer ? 'a strong reviewer' : 'strong workers')} cost${cheaper === reviewer && 's'} less`;
-  return say`Here, either role gives about the same success${price}.${later}`;
+  return say`Here, either role gives about the same success${price}.`;
 }
 
 function explainRoles({ designs: [workers, reviewer] }: Finding): Evidence {
   const share = ({ now }: DesignResult, metric: string): string =>
     `${formatNumber(Math.round(now.metric(metric)))}%`;
   return {
-    phrase: say`With ${named(workers, 'strong workers')}, the cheap reviewer lets a wrong result through in ${share(workers, UNNOTICED)} of runs. A ${named(reviewer, 'strong reviewer')} does so in ${share(reviewer, UNNOTICED)}, but runs out of retries in ${share(reviewer, OUT_OF_RETRIES)}.`,
+    phrase: say`With ${named(workers, 'strong workers')}, the cheap reviewer lets a wrong result through in ${share(workers, UNNOTICED)} of runs. A ${named(reviewer, 'strong reviewer')} does so in ${share(reviewer, UNNOTICED)}, but runs out of retries in ${share(reviewer, OUT_OF_RETRIES)}. With a Retry success like Aider’s it can win, if it catches 85% or more. Recorded strong reviewers catch about 72%.`,
     metric: OUT_OF_RETRIES,
   };
 }
@@ -101,38 +121,40 @@ export const strongModelExamples = defineExamples([
     title: 'A model for each role',
     question: 'Which role deserves the strong model?',
     description:
-      'Workers divide one job, and a reviewer sends wrong parts back. All rates are assumed: enter your own under Roles.',
+      'Workers divide one job, and a reviewer sends wrong parts back. Catching 95% is a best case: enter your own rates under Roles.',
     summary:
-      'The reviewer, if the parts are small enough for a cheap retry to succeed. Otherwise the workers.',
+      'The workers. A strong reviewer finds the mistakes, but cheap retries mend too few. One strong agent does nearly as well for less.',
     answer: { word: wordRoles, why: explainRoles, metrics: [COST, OUT_OF_RETRIES, UNNOTICED] },
-    suggestion: 'raise Variation between tasks to 75%.',
-    action: { set: { [VARIATION]: 0.75 } },
+    suggestion: 'raise Retry success to 1.2×.',
+    action: { set: { [RETRY_SUCCESS]: 1.2 } },
     keywords:
-      'LLM workflow, my task, model per role, planner, reviewer, critic, verifier, cost per success, accuracy, LangGraph, Mermaid',
+      'LLM workflow, my task, model per role, planner, reviewer, critic, verifier, retries, cost per success, accuracy, LangGraph, Mermaid',
     hasRealAlternatives: true,
+    yardstick: { label: 'One strong agent', set: { [STRONG_FOR]: 'alone' } },
     mainFigure: 'environment.success',
     sliderStops: {
       agents: [1, 2, 4, 8, 16, 32],
-      [VARIATION]: [0, 0.25, 0.4, 0.5, 0.6, 0.75, 0.9],
-      'environment.strongPrice': [2, 5, 10, 20],
+      [RETRY_SUCCESS]: [0.13, 0.25, 0.5, 0.75, 1.2, 1.8],
+      [CATCHES]: [0.5, 0.7, 0.85, 0.95],
     },
     slidersReplayFrom: 0,
-    stillAt: 1644,
+    stillAt: 1886,
     scenario: { agents: 8, environment: { ...environment, strongFor: 'workers' } },
     label: 'Strong workers',
     pinned: {
       'Strong reviewer': { own: [STRONG_FOR], environment: { ...environment, strongFor: 'reviewer' } },
     },
-    winner: 'Strong reviewer',
     view: {
       main: 'environment',
       charts: ['environment.success'],
-      controls: ['agents', VARIATION, 'environment.strongPrice'],
+      controls: [RETRY_SUCCESS, CATCHES, 'agents'],
+      scaling: { against: RETRY_SUCCESS, axes: 'linear' },
+      mapRows: CATCHES,
       window: 0,
       pace: 12,
       duration: 4900,
-      // A run in which the strong reviewer sends parts back.
-      start: 1615,
+      // A run in which the strong reviewer catches a part that two retries do not mend.
+      start: 1825,
     },
   },
 ]);

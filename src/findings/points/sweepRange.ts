@@ -2,6 +2,7 @@ import { ticks } from 'd3';
 import { type FamilyDescription, findDescription } from '../../engine/contract/description.ts';
 import type { NumberParam, Param, Value } from '../../engine/contract/params.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
+import { impliedValue } from '../../document/parameters.ts';
 import { holdsShare, MAX_SHARE } from '../../document/quantity.ts';
 import type { Axis } from '../../analysis/studies/sweep/sweep.ts';
 
@@ -33,7 +34,8 @@ export function listParameters(
       const module = findDescription(section, choice);
       if (!module) return [];
       const prefix = Array.isArray(scenario[family]) ? `${family}.${index}` : family;
-      const read = (key: string): Value => choice[key] ?? module.params[key].default;
+      const read = (key: string): Value =>
+        choice[key] ?? impliedValue(choice, key) ?? module.params[key].default;
       return (
         Object.entries(module.params)
           // `when` makes a parameter apply only while another one has one of some values.

@@ -220,18 +220,35 @@ it.each<[string, RegExp]>([
 describe('strong-model', () => {
   const COST = 'environment.cost-per-success';
 
-  it('names the role that wins, and what it costs', async () => {
-    expectClaims(await listHeadlines('strong-model'), [
+  const isRejectedMore = ({ metric }: Said) =>
+    metric(1, 'environment.still-rejected') > metric(1, 'environment.unnoticed');
+  /** By a separate exact calculation: the share that a retry must mend, by the reviewer's catches and the width. */
+  const BREAK_EVEN: Record<string, number> = {
+    '0.95 1': 59,
+    '0.95 8': 76,
+    '0.95 32': 78,
+    '0.85 8': 92,
+    '0.85 32': 95,
+  };
+
+  it('names the role that wins, what that hangs on, and what it costs', async () => {
+    const all = await listHeadlines('strong-model');
+    expectClaims(all, [
       [/^The reviewer deserves/, ({ mean }) => mean(1) > mean(0)],
       [/^The workers deserve/, ({ mean }) => mean(0) > mean(1)],
       [/about the same success/, ({ mean }) => Math.abs(mean(0) - mean(1)) < 6],
-      [
-        /keep failing/,
-        ({ metric }) => metric(1, 'environment.still-rejected') > metric(1, 'environment.unnoticed'),
-      ],
+      [/too few get mended/, isRejectedMore],
+      [/Too many mistakes get past/, (said) => !isRejectedMore(said)],
       [/also costs less|reviewer costs less/, ({ metric }) => metric(1, COST) < metric(0, COST)],
-      [/With (\d+) parts or more/, ({ mean }, n) => mean(1, n) > mean(0, n) && mean(1, 32) > mean(0, 32)],
+      [/mends over/, (said) => finalGap(said) < 0],
     ]);
+    const stated = all.flatMap(({ text, values }) => {
+      const exact = BREAK_EVEN[`${values['environment.strongCatches']} ${values.agents}`];
+      const share = /mends over (\d+)%/.exec(text)?.[1];
+      return exact && share ? Math.abs(Number(share) - exact) : [];
+    });
+    expect(stated.length).toBeGreaterThan(10);
+    expect(Math.max(...stated)).toBeLessThanOrEqual(5);
   });
 
   it('has one agent at its accuracy, for the price of one strong call per success', async () => {

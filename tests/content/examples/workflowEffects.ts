@@ -18,9 +18,8 @@ export const workflowEffects: Record<string, (read: ReadMetric) => void> = {
   'strong-model'(read) {
     const lead = (set: Record<string, number>): number =>
       read('environment.success', { pinned: 'Strong reviewer', set }) - read('environment.success', { set });
-    expect(lead({ agents: 32 })).toBeGreaterThan(0);
-    expect(lead({ agents: 1 })).toBeLessThan(0);
-    expect(lead({ 'environment.correlation': 0.75 })).toBeLessThan(lead({}));
+    expect(lead({})).toBeLessThan(0);
+    expect(lead({ 'environment.retrySuccess': 1.2 })).toBeGreaterThan(0);
   },
   'rate-limit'(read) {
     const reject = { pinned: 'Reject' };

@@ -4,7 +4,6 @@ import { findMendedShare } from '../../../analysis/attempts/mending.ts';
 import { workflowFactsOf } from '../../../document/customWorkflow.ts';
 import { runsOf } from '../../../document/designs.ts';
 import { findParameter } from '../../../document/parameters.ts';
-import { formatShare } from '../../../engine/contract/format.ts';
 import { useController } from '../context.ts';
 import { draggedValues, type PlaygroundState } from '../store/state.ts';
 
@@ -17,8 +16,8 @@ function describeMending({ catalog, document, dragged }: PlaygroundState): strin
     return (workflow && findMendedShare(workflow, setting)) ?? [];
   });
   if (shares.length === 0) return '';
-  const ends = new Set([Math.min(...shares), Math.max(...shares)].map((share) => formatShare(share)));
-  return `A first retry mends ${[...ends].join(' to ')} of wrong parts.`;
+  const ends = new Set([Math.min(...shares), Math.max(...shares)].map((share) => Math.round(100 * share)));
+  return `A first retry mends ${[...ends].join('–')}% of wrong parts.`;
 }
 
 /** Says what Retry success means at the present settings. */

@@ -64,8 +64,10 @@ function styleOf({
   isCritical,
   result,
   rejects,
+  redone,
 }: PicturedCopy): (typeof copyStyles)[keyof typeof copyStyles] {
   if (rejects !== undefined) return copyStyles.checked;
+  if (result === 'wrong' && redone?.at(-1) === 'caught') return copyStyles.stillWrong;
   return copyStyles[result ?? (isCritical ? 'critical' : state)];
 }
 
