@@ -1,3 +1,4 @@
+import { nice } from 'd3';
 import type { ReactNode } from 'react';
 import { describeMissingRates, tabulateRates } from '../../../../analysis/attempts/describeRates.ts';
 import type { MeasuredRates } from '../../../../analysis/attempts/rates.ts';
@@ -9,14 +10,24 @@ import { RateForm } from './RateForm.tsx';
 
 function RetryChart({ curve }: Pick<MeasuredRates, 'curve'>): ReactNode {
   const x = curve.map(({ retries }) => retries);
+  // An axis from 0 to 100% would hide a poor fit.
+  const values = curve.flatMap(({ recorded, predicted }) => [recorded, predicted]);
+  const domain = nice(Math.min(...values), Math.max(...values), 2);
   return (
     <div className="report-figure">
       <Chart
         title="Success after each retry"
         x={{ label: 'Retries', ticks: x }}
-        y={{ label: 'Tasks right', unit: '%', domain: [0, 100] }}
+        y={{ label: 'Tasks right', unit: '%', domain: domain[0] < domain[1] ? domain : [0, 100] }}
         series={[
-          { label: 'Recorded', colour: BLUE, mark: 'points', x, y: curve.map(({ recorded }) => recorded) },
+          {
+            label: 'Recorded',
+            colour: BLUE,
+            mark: 'points',
+            symbol: 'circle',
+            x,
+            y: curve.map(({ recorded }) => recorded),
+          },
           { label: 'Predicted', colour: BLUE, dashed: true, x, y: curve.map(({ predicted }) => predicted) },
         ]}
       />
