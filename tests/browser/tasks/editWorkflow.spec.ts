@@ -40,6 +40,27 @@ test('a flowchart’s guesses change with one click each', { tag: '@all' }, asyn
   await expect(page.getByRole('slider', { name: 'Width' })).toBeVisible();
 });
 
+test('an arrow’s meaning is changed in the picture, and its label stays', async ({ playground, page }) => {
+  const picture = page.getByRole('img', { name: /Workflow/ });
+  await playground.open();
+  await dropFile(
+    page,
+    'flow.mmd',
+    'flowchart LR\nWriter --> Reviewer\nReviewer -->|fail| Writer\nReviewer -->|pass| End',
+  );
+  await expect(picture).toHaveAccessibleName(/Writer \(fail: if rejected.*End \(pass: if approved/);
+  await keysOf(picture).focus();
+  // The end comes last, and before it the last arrow.
+  for (const key of ['ArrowLeft', 'ArrowLeft', 'Enter']) await page.keyboard.press(key);
+  const settings = page.getByRole('dialog', { name: 'Meaning of the arrow' });
+  await expect(settings.getByRole('button', { name: 'If approved' })).toBeFocused();
+  await settings.getByRole('button', { name: 'If rejected' }).click();
+  await expect(picture).toHaveAccessibleName(/Writer \(fail: if approved.*End \(pass: if rejected/);
+  await page.keyboard.press('Escape');
+  await expect(settings).toBeHidden();
+  await expect(keysOf(picture)).toBeFocused();
+});
+
 test('a flowchart’s totals are assumed until its nodes are confirmed', { tag: '@all' }, async ({
   playground,
   page,
@@ -73,14 +94,20 @@ test('a pasted team gets its success from the table of roles', async ({ playgrou
   await expect(page.getByText('It checks once False rejections has a value too.')).toBeVisible();
   await type('Reviewer: False rejections, cheap', '10');
 
-  // The exact value is 80.2%.
-  await expect(page.getByText(/success is (79|80|81|82)%/).first()).toBeVisible();
+  // The chart has no arrow for rejections, and a rate adds none.
+  const question = page.getByRole('group', { name: 'Which arrow does a rejection take at Reviewer?' });
+  await expect(question).toBeVisible();
+  await expect(page.getByText(/\d+%\s*success|success is \d/)).toHaveCount(0);
+  await question.getByRole('button', { name: 'A new one, back to Worker ×N' }).click();
+  // The exact value is 67.5%.
+  await expect(page.getByText(/success is (66|67|68|69)%/).first()).toBeVisible();
   for (const name of ['Success', 'Cost per success', 'Time per run']) await expect(dots(name)).toBeVisible();
   await expect(page.getByText('One strong agent', { exact: true })).toHaveCount(3);
   await expect(playground.chart('Success against Width')).toContainText('LLM workflow');
   await expect(page.getByText(/^Assumes parts fail independently.*assumed token counts/)).toBeVisible();
   await expect(page.getByRole('slider', { name: 'Variation between tasks' })).toBeInViewport();
 
+  await playground.click('Undo');
   await playground.click('Undo');
   await expect(page.getByRole('textbox', { name: 'Reviewer: False rejections, cheap' })).toHaveValue('');
   await page.reload();
