@@ -27,7 +27,13 @@ const conditionsOf = (workflow: Workflow, name: string) =>
     listArrows(workflow).flatMap(({ source, target, when }) => (source === name ? [[target, when]] : [])),
   );
 
-it.each(JSON.parse(readChartFile('rated.json')))(
+interface RatedCase {
+  file: string;
+  rates: Parameters<typeof withRates>[1];
+  expect: Record<string, { near: number; within: number } | undefined>;
+}
+
+it.each<RatedCase>(JSON.parse(readChartFile('rated.json')))(
   '$file has its figures',
   ({ file, rates, expect: figures }) => {
     const imported = importWorkflow(readChartFile(file));
@@ -130,6 +136,38 @@ describe('a decision', () => {
   });
 });
 
+describe('a loop after a judge', () => {
+  const loops = (...lines: string[]): Workflow =>
+    importWorkflow(chart('Start --> Outline --> Write --> Critic', ...lines));
+
+  it('is for rejections also beside another, whatever its label', () => {
+    const workflow = loops('Critic -->|ship| End', 'Critic -->|replan| Outline', 'Critic -->|tone| Write');
+    expect(conditionsOf(workflow, 'Critic')).toEqual({
+      end: 'approved',
+      Outline: 'rejected',
+      Write: 'rejected',
+    });
+  });
+
+  it('is asked about if it goes on to further work', () => {
+    expect(loops('Critic -->|finish| End', 'Critic -->|next chapter| Write').nodes.Critic.ask).toEqual([
+      'rejection',
+    ]);
+  });
+
+  it('does not mend an earlier step that was approved', () => {
+    const workflow = loops(
+      'Critic -->|fail| Write',
+      'Critic -->|pass| n{Next step?}',
+      'n -->|yes 90%, max 1| Write',
+      'n -->|no 10%| End',
+    );
+    const step = 0.5 * (1 + 0.25 + 0.25 * 0.25);
+    const rated = withRates(workflow, { Write: 0.5, Critic: { catches: 0.5, falseRejections: 0 } });
+    expectNear(measure(rated).success, 100 * (0.1 * step + 0.9 * step * step));
+  });
+});
+
 describe('parallel results', () => {
   const rates = { 'Solver 1': 0.9, 'Solver 2': 0.6, 'Solver 3': 0.3 };
   const meetAt = (label: string): Workflow =>
@@ -152,6 +190,10 @@ describe('parallel results', () => {
 
   it('are asked about if they may be rivals', () => {
     expect(listOpenQuestions(meetAt('Aggregate'))).toEqual([{ node: 'Aggregate', topic: 'meeting' }]);
+  });
+
+  it('all run after a decision that dispatches them to a merge', () => {
+    expect(outline(chart('d{Dispatch} --> a & b --> Merge')).Dispatch).toBe('a+b');
   });
 
   it('of copies vote too', () => {

@@ -136,6 +136,7 @@ export function guessTaken(
   const labels = outgoing.map(({ label }) => toWords(label)).filter(Boolean);
   const isDispatch = labels.length > 0 && labels.every((label) => FORK_NAME.test(label));
   if (isDispatch || SPLITTER_NAME.test(words) || entersParallelArea(chart, outgoing)) return 'all';
+  if (labels.length === 0 && FORK_NAME.test(words) && meetAtMerger(chart, outgoing)) return 'all';
   if (takes) return takes;
 
   const caseLabels = [...new Set(labels)].filter((label) => !UNCONDITIONAL.test(label));

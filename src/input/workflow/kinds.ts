@@ -39,7 +39,7 @@ import {
   TEST_IN_CODE,
   TOOL_RESULT,
 } from './nodePatterns.ts';
-import { reachableAlong, linksFrom } from './shape.ts';
+import { reachableAfter } from './shape.ts';
 import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
 
 /**
@@ -147,7 +147,7 @@ function guessNonWork(node: ChartNode, place: Place): NodeKind | undefined {
   if (place.isFirst && namesInput) return 'noWork';
 
   if (isMarkedAsModel(node)) return undefined;
-  const isAgent = / agent$/.test(title);
+  const isAgent = / agent$|^agent \S+s /.test(title);
   if (isOuter && place.isDrawnAsData && !isAgent) return 'noWork';
   if (hasVerb || isAgent) return undefined;
 
@@ -205,10 +205,7 @@ function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode)
   return {
     isFirst: sourcesOf(name).every((source) => source === START),
     isLast: links.every(({ source, target }) => source !== name || !nodes.has(target)),
-    isOnLoop: reachableAlong(
-      links,
-      linksFrom(links, name).map(({ target }) => target),
-    ).has(name),
+    isOnLoop: reachableAfter(links, name).has(name),
     isBeforeEnd: links.some(({ source, target }) => source === name && target === END),
     isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isUsualShape,
     before: earlier.filter((source) => source !== name).flatMap((source) => nodes.get(source) ?? []),

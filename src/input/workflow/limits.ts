@@ -4,7 +4,7 @@ import { findOuterLoops } from '../../engine/modules/environments/workloads/work
 import { maxWidth, planWorkflow } from '../../engine/modules/environments/workloads/workflow/plan.ts';
 import type { ClassifiedChart } from './arrows.ts';
 import { readRepeats } from './meanings.ts';
-import { linksFrom, reachableAlong } from './shape.ts';
+import { reachableAfter, reachableAlong } from './shape.ts';
 import { returns } from './verdicts.ts';
 import { boundLoops, mapNodes } from './wiring.ts';
 
@@ -26,13 +26,7 @@ function findLimit(
     ({ source, target }) => ahead.has(source) && reachableAlong(others, [target]).has(name),
   );
   // A limit inside another loop belongs to that loop.
-  const own = onTheWay.filter(
-    ({ source }) =>
-      !reachableAlong(
-        others,
-        linksFrom(others, source).map(({ target }) => target),
-      ).has(source),
-  );
+  const own = onTheWay.filter(({ source }) => !reachableAfter(others, source).has(source));
   const { label, area = '' } = nodes.get(name) ?? {};
   const near = [
     branch.label,

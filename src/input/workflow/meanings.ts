@@ -39,7 +39,7 @@ export const WORDS = {
     `${TRIES}_(?:\\w+_)?(?:\\d+|n|max\\w*|limit|left|remain\\w*|count|exceeded|exhausted|reached) max\\w*_${TRIES} can_retry`,
   ),
   fails:
-    contains(`fail(?:ed|ure)? errors? exception abort(?:ed)? giv(?:e|ing)_up reject(?:ed)? block(?:ed)? denied
+    contains(`fail(?:s|ed|ure)? errors? exception abort(?:ed)? giv(?:e|ing)_up reject(?:ed)? block(?:ed)? denied
     refus(?:e|al) cancel(?:l?ed)? abandon(?:ed)? time_?out timed_out 失败`),
   // Where parallel results meet, and what has made them.
   majority: contains('majority vot(?:e|es|er|ers|ing) consensus self_consistency quorum 投票'),

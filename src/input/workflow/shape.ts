@@ -63,6 +63,13 @@ export function reachableAlong(links: readonly Edge[], first: readonly string[])
   return reachableFrom(successors, first);
 }
 
+/** The nodes that can follow a node. It is among them only if it lies on a loop. */
+export const reachableAfter = (links: readonly Edge[], node: string): Set<string> =>
+  reachableAlong(
+    links,
+    linksFrom(links, node).map(({ target }) => target),
+  );
+
 /** Whether every path from the start to the link has passed its target, so that the link closes a loop. */
 export function goesBack(links: readonly Edge[], { source, target }: Edge): boolean {
   const reaches = (along: typeof links): boolean => reachableAlong(along, [START]).has(source);

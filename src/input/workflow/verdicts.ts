@@ -6,7 +6,7 @@ import { isWork } from './kinds.ts';
 import { readRepeats, readVerdict, WORDS } from './meanings.ts';
 import { JUDGE } from './nodePatterns.ts';
 import { listPredecessors } from './predecessors.ts';
-import { goesBack, isDeadEnd, linksFrom, reachableAlong } from './shape.ts';
+import { goesBack, isDeadEnd, linksFrom, reachableAfter, reachableAlong } from './shape.ts';
 import { toWords } from './vocabulary.ts';
 import { mapNodes, markAssumed, withBranchCondition } from './wiring.ts';
 
@@ -15,12 +15,8 @@ type Nodes = Workflow['nodes'];
 /** Whether every path along the branch comes back to the node, or to one that each run passes before it. */
 export function returns({ links, nodes, kinds }: ClassifiedChart, source: string, { to }: Branch): boolean {
   const earlier = new Set([...nodes.keys()].filter((target) => goesBack(links, { source, target })));
-  const reached = [
-    ...reachableAlong(
-      links.filter((link) => !earlier.has(link.source)),
-      to,
-    ),
-  ];
+  const onward = links.filter((link) => !earlier.has(link.source));
+  const reached = [...reachableAlong(onward, to)];
   const isEnd = (name: string): boolean => isDeadEnd(links, name) && kinds.get(name) !== 'store';
   return reached.some((name) => earlier.has(name)) && !reached.some(isEnd);
 }
@@ -69,7 +65,7 @@ function readShape(
   if (hasJudge) {
     const redoes = next.map(({ to }, i) => loops[i] || to.some((target) => isCounter(chart, target)));
     return redoes.includes(true)
-      ? redoes
+      ? next.map(({ label = '' }, i) => redoes[i] && !WORDS.iterates.test(toWords(label)))
       : next.map(({ to }) => to.some((target) => readVerdict(nodes.get(target)?.title ?? '') === 'rejected'));
   }
   // Without a judge, only an arrow straight back to an earlier model call, beside a way out, has that shape.
@@ -98,11 +94,10 @@ function readConditions(
   const told = next.map((branch, i) => readLabel(branch, chart.nodes.get(name)?.label ?? '', loops[i]));
   const shaped = readShape(chart, name, next, loops, hasJudge);
   const isTold = hasJudge || (told.includes('approved') && told.includes('rejected'));
-  // Where no word rejects, a word that approves leaves the other arrows for rejections.
+  // A word for one side leaves the other arrows to the other side, unless their shape divides them.
+  const isDivided = told.some((side, i) => !side && !shaped[i]);
   const rejects = (i: number): boolean =>
-    told.includes('rejected')
-      ? told.includes('approved')
-      : shaped[i] || (isTold && told.includes('approved'));
+    told.includes('approved') ? isTold || shaped[i] : shaped[i] && (isDivided || !told.includes('rejected'));
   const sides = told.map((side, i) => side ?? (rejects(i) ? 'rejected' : 'approved'));
   const isRedone = sides.some((side, i) => side === 'rejected' && loops[i]);
   const isVerdict = sides.includes('approved') && sides.includes('rejected') && (isTold || isRedone);
@@ -151,12 +146,7 @@ export function proposeVerdicts(chart: ClassifiedChart, nodes: Nodes): Nodes {
 /** Whether a run that comes to the node has failed: its name says so, it can be avoided, and no model works after it. */
 function isFailure({ links, nodes, kinds }: ClassifiedChart, written: Nodes, name: string): boolean {
   const { title = '' } = nodes.get(name) ?? {};
-  const later = [
-    ...reachableAlong(
-      links,
-      linksFrom(links, name).map(({ target }) => target),
-    ),
-  ];
+  const later = [...reachableAfter(links, name)];
   const isAlternative = Object.values(written).some(
     ({ next = [] }) => next.some(({ to }) => to.includes(name)) && next.some(({ to }) => !to.includes(name)),
   );

@@ -43,7 +43,7 @@ type Chart = typeof charts extends fc.Arbitrary<infer Value> ? Value : never;
 /** For each mark, the label of its choice and the lines of the report that may name it. */
 const SHOWN: Partial<Record<AssumableField, [choice: RegExp, line: RegExp]>> = {
   kind: [/^Model$/, /model calls|without tokens|without work/],
-  routing: [/^Arrows taken$/, /arrow|call once|side effects/],
+  routing: [/^Arrows taken$| is taken$/, /arrow|call once|side effects/],
   entry: [/^Runs first$/, /first node/],
   loop: [/ at most$/, /^Loops/],
   join: [/^Paths that meet$/, /paths that meet/],

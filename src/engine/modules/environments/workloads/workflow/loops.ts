@@ -1,5 +1,5 @@
 /** The loops of a plan: that each has a bound, which lie inside which, and how often a run can go round them. */
-import type { PlannedBranch, PlannedNode } from './plan.ts';
+import type { PlannedBranch, PlannedNode } from './planned.ts';
 
 type Nodes = readonly PlannedNode[];
 

@@ -9,58 +9,22 @@
 import {
   type Amount,
   END,
-  type Ending,
   MAX_CALLS,
   START,
   type Workflow,
   type WorkflowNode,
 } from '../../../../contract/workflow.ts';
 import { rejectValue } from '../../../../contract/values.ts';
-import {
-  type Condition,
-  conditionOf,
-  findSteered,
-  listChances,
-} from '../../../../contract/workflowArrows.ts';
+import { conditionOf, findSteered, listChances } from '../../../../contract/workflowArrows.ts';
 import { type PlannedLaw, planLaw } from './laws.ts';
 import { boundVisits, checkCycles, linkLoops, START_NODE } from './loops.ts';
+import type { PlannedBranch, PlannedNode } from './planned.ts';
 import { assertWorkflow } from './read.ts';
 
 /** Probabilities that were rounded may miss 1 by this much. */
 const PROBABILITY_TOLERANCE = 0.02;
 
-export interface PlannedBranch {
-  /** Indices of the next nodes. Empty if the branch leads only to the end. */
-  to: number[];
-  when: Condition;
-  /** The probability of taking this branch, among those that can be taken in its place. */
-  p: number;
-  /** How often one run may take it. A branch is unbounded if this is Infinity. */
-  atMost: number;
-  afresh: boolean;
-  /** The branches of inner loops whose counts start afresh when this one is taken. */
-  resets: PlannedBranch[];
-  /** For used-up tries: whether it hands the job to a node that makes it anew, and does not pass on what there is. */
-  redoes: boolean;
-  ends: Ending;
-}
-
-export interface PlannedNode {
-  name: string;
-  /** The node as the JSON describes it. */
-  written: WorkflowNode;
-  /** A law is a formula with noise, from which each call draws its tokens or its duration. */
-  input: PlannedLaw;
-  output: PlannedLaw;
-  seconds: PlannedLaw;
-  failedSeconds?: PlannedLaw;
-  retryWait: PlannedLaw;
-  /** Indices of the nodes that it waits for. */
-  join: number[];
-  branches: PlannedBranch[];
-  /** Whether a check's verdict chooses among its branches. */
-  isSteered: boolean;
-}
+export type { PlannedBranch, PlannedNode };
 
 export interface Plan {
   workflow: Workflow;

@@ -113,9 +113,13 @@ export class Results {
     return rateOf(rate, modelOf(name, written, this.settings.strongFor));
   }
 
-  /** A result that already contains the node's work has come round a loop, so the node was given something earlier. */
+  /**
+   * A result that already contains the node's work has come round a loop, so the node was given something earlier.
+   * But approved work that comes round is finished, and the next step builds on it.
+   */
   private findGiven(node: number, input: Result): Given {
-    if (input.makers.includes(node)) return (this.latest[node] ?? input).given;
+    const isFinished = !input.isSentBack && input.parts.every(({ approvedBy }) => approvedBy.length > 0);
+    if (input.makers.includes(node) && !isFinished) return (this.latest[node] ?? input).given;
     return input.isSentBack ? input.given : { wrongInputs: listWrongTasks(input), makers: input.makers };
   }
 
@@ -126,7 +130,7 @@ export class Results {
     // Rework starts from the node's earlier input, and not from the rejected result.
     const wrongInputs = input.isSentBack ? given.wrongInputs : listWrongTasks(input);
     const earlier = input.isSentBack ? given.makers : input.makers;
-    const isContinued = earlier.includes(node);
+    const isContinued = earlier.includes(node) && !given.makers.includes(node);
     const hasWrongInput = wrongInputs.includes(true);
     const isPaired = hasOwnTasks(work, copies, this.settings) && wrongInputs.length === copies;
     const keepsParts = input.isSentBack && input.maker === node && (work === 'each' || work === 'total');
@@ -153,7 +157,7 @@ export class Results {
     if (hasSeparateTasks(written)) this.tasks = parts;
     if (work === 'vote')
       parts = [createPart(isMajority([...made.values()], () => this.luck.uniform(2 * node + 1)))];
-    const makers = isContinued ? earlier : [...earlier, node];
+    const makers = earlier.includes(node) ? earlier : [...earlier, node];
     const { sentBackBy } = input;
     this.record(node, {
       maker: node,
