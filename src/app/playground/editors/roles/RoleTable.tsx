@@ -72,13 +72,13 @@ export function RoleTable({ isFolded }: { isFolded: boolean }): ReactNode {
             onUnfold={setUnfolded}
           />
         ))}
+        {assumedCount > 0 && (
+          <button type="button" className="link" onClick={confirmKinds}>
+            Confirm models and tools
+          </button>
+        )}
+        <LogRates workflow={workflow} />
       </div>
-      {assumedCount > 0 && (
-        <button type="button" className="link" onClick={confirmKinds}>
-          Confirm models and tools
-        </button>
-      )}
-      <LogRates workflow={workflow} />
     </details>
   );
 }

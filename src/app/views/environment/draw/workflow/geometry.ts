@@ -249,8 +249,19 @@ export function layOutWorkflow(scene: WorkflowScene, layering: Layering, rect: R
   const cutsName =
     across.thickness < MAX_BOX_WIDTH && scene.nodes.some(({ name }) => !fitName(name, across.thickness));
   const isDownwards = cutsName && thicknessOf(captions.length - 1, rect.height) >= MIN_BOX_HEIGHT;
-  if (!isDownwards)
-    return { ...arrange(scene, layering, rect, across, scene.nodes.map(fullHeight)), isDownwards };
+  if (!isDownwards) {
+    // Where the room is too small for both, the nodes' names come before the captions.
+    const spacing = cutsName
+      ? measureSpacing(
+          scene,
+          layering,
+          rect,
+          MAX_BOX_WIDTH,
+          widths.map(() => 0),
+        )
+      : across;
+    return { ...arrange(scene, layering, rect, spacing, scene.nodes.map(fullHeight)), isDownwards };
+  }
   // A downward layout is a left-to-right one with x and y swapped, so widths take the place of heights.
   const nodeWidths = scene.nodes.map(() => MAX_BOX_WIDTH);
   const { boxes, lines } = arrange(scene, layering, transpose(rect), downwards, nodeWidths);
