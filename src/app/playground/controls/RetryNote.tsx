@@ -9,6 +9,7 @@ import { draggedValues, type PlaygroundState } from '../store/state.ts';
 
 /** Compared runs may give the work to different models, and then have a share each. */
 function describeMending({ catalog, document, dragged }: PlaygroundState): string {
+  if (document.scenario.environment.retry === 'fresh') return 'No effect, since retries are fresh attempts.';
   const shares = runsOf(document).flatMap(({ scenario }) => {
     const setting = (path: string): unknown =>
       draggedValues(dragged)[path] ?? findParameter(catalog, scenario, path)?.value;
