@@ -59,7 +59,7 @@ export function exportStage(stage: ShownStage, room?: Size): ExportableFigure {
     },
     tables: {
       ...(replays && { Attempts: () => attemptTable(listShownTasks(runs, replays)) }),
-      Outcomes: () => outcomeTable(runs.map(({ name }, i) => ({ name, ...figures[i] }))),
+      Outcomes: () => outcomeTable(runs.map(({ name, run }, i) => ({ name, run, ...figures[i] }))),
     },
   };
 }

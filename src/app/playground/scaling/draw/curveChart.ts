@@ -1,5 +1,6 @@
 /** Builds the chart of every scaling curve: its lines, then its layers, then the dots of the runs on screen. */
 import type { AnswerCurve, CurveDot, CurveLayer, LayerPoint } from '../../../../findings/answer.ts';
+import { needsNames } from '../../../views/charts/draw/layout.ts';
 import type { ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
 
 /** The Scaling tab styles its fitted laws and predictions itself. */
@@ -75,10 +76,6 @@ export function curveChart(curve: StyledCurve): ChartSpec {
   const lines = curve.showsNoise ? curve.lines.map((line) => ({ ...line, ...line.undrawn })) : curve.lines;
   const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map((dot) => dotSeries(dot, lines))];
   const gaps = layers.flatMap((layer) => (layer.kind === 'unfinished' ? layer.sizes : []));
-  // Kept runs on a single line need their names too.
-  const hasSeveral =
-    series.filter(({ decoration }) => !decoration).length > 1 ||
-    new Set(dots.map(({ label }) => label)).size > 1;
   return {
     x: { ...x, include: [...(x.include ?? []), ...gaps.map((gap) => gap.x)] },
     y,
@@ -95,6 +92,6 @@ export function curveChart(curve: StyledCurve): ChartSpec {
     shadesGap: lines.length === 2,
     intervalLabel: layers.flatMap((layer) => ('intervalLabel' in layer && layer.intervalLabel) || []).at(0),
     intervalInLegend: false,
-    labels: hasSeveral ? 'ends' : 'none',
+    labels: needsNames(series) ? 'ends' : 'none',
   };
 }

@@ -57,8 +57,11 @@ export function describeReplay(names: Names, replay: TaskReplay): string {
 export const describeBranches = (branches: readonly Branch[]): string =>
   branches.length > 0 ? `Of all tasks: ${branches.map(describeBranch).join(', ')}.` : '';
 
-export const outcomeTable = (rows: readonly { name: string; branches: readonly Branch[] }[]): DataTable => ({
+export const outcomeTable = (
+  rows: readonly { name: string; run: number; branches: readonly Branch[] }[],
+): DataTable => ({
   headers: ['Run', 'Outcome', 'Share of tasks (%)'],
+  runs: rows.flatMap(({ run, branches }) => branches.map(() => run)),
   rows: rows.flatMap(({ name, branches }) =>
     branches.map(({ outcome }) => [name, outcome.label, outcome.percent]),
   ),
