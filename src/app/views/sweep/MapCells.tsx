@@ -21,6 +21,8 @@ const STEPS: Partial<Record<string, CellPlace>> = {
 export interface MapHandle {
   move(place: CellPlace): void;
   release(): void;
+  /** Hears of a click on the dot's own cell, where other runs may not be yet. */
+  gather?(place: CellPlace): void;
   /** Why the dot cannot go to a cell, if it cannot. */
   explainRefusal?(place: CellPlace): string | undefined;
 }
@@ -57,6 +59,10 @@ export function MapCells({ layout, scale, dot, describedBy, handle }: MapCellsPr
     if (text) return showNotice({ id: 'map cell', text });
     moveTo(place);
     handle?.release();
+  }
+  function choose(place: CellPlace): void {
+    if (isDot(place) && !handle?.explainRefusal?.(place)) handle?.gather?.(place);
+    else jumpTo(place);
   }
   function step(event: KeyboardEvent): void {
     const by = STEPS[event.key];
@@ -143,7 +149,7 @@ export function MapCells({ layout, scale, dot, describedBy, handle }: MapCellsPr
             title={name}
             aria-label={name}
             aria-selected={isDot({ row, column })}
-            onClick={() => jumpTo({ row, column })}
+            onClick={() => choose({ row, column })}
           />
         )),
       )}
