@@ -3,15 +3,21 @@ import { assert, expect, it, onTestFinished } from 'vitest';
 import { inSentence } from '../../../../src/analysis/studies/sweep/format.ts';
 import type { Study } from '../../../../src/analysis/studies/study.ts';
 import { chooseModule } from '../../../../src/app/playground/controls/store/choosing.ts';
+import { menuOf } from '../../../../src/app/playground/controls/store/moduleMenu.ts';
 import { examples } from '../../../../src/content/examples/index.ts';
 import { findRunInTheWay } from '../../../../src/document/axes.ts';
 import { designOf, runsOf } from '../../../../src/document/designs.ts';
 import { runDifferences, scenarioDifferences } from '../../../../src/document/differences.ts';
-import { findAuthorsName } from '../../../../src/document/givenLabels.ts';
+import { findAuthorsName, settingsOf } from '../../../../src/document/givenLabels.ts';
 import { lineupOf } from '../../../../src/document/lineup.ts';
 import { familyAt, worksAlone } from '../../../../src/document/options.ts';
 import { findParameter } from '../../../../src/document/parameters.ts';
-import { applySettings, controlsOf } from '../../../../src/document/presentation.ts';
+import {
+  applySettings,
+  controlsOf,
+  defaultCharts,
+  mainFamilyOf,
+} from '../../../../src/document/presentation.ts';
 import { locateEdited } from '../../../../src/document/selectedRun.ts';
 import { nameSetting } from '../../../../src/document/shortNames.ts';
 import { errorText } from '../../../../src/engine/contract/values.ts';
@@ -31,6 +37,8 @@ import { Walk } from './walk.ts';
 const STEPS = 10;
 /** Larger groups only take longer. */
 const MAX_AGENTS = 64;
+/** A menu lists the usual modules first. */
+const USUAL_MODULES = 2;
 
 /** What a study of one point simulates. Equal ones give equal figures, since a run is its scenario and its seed. */
 function readPoint({ scenario: base, vary, bySize, seeds }: Study) {
@@ -72,7 +80,10 @@ async function clickCell(walk: Walk): Promise<void> {
   if (!cell) return;
   const [before, equalPairs] = [walk.screen, countEqualPairs(walk)];
   const { slider } = walk.controller;
+  const setting = settingsOf(catalog, walk.document);
+  const isDot = Object.entries(cell.values).every(([one, value]) => setting(one) === value);
   await walk.perform(`click ${JSON.stringify(cell.values)}`, () => {
+    if (isDot) return slider.swapTo(across, cell.at, cell.set);
     slider.move(across, cell.at, { apply: (value, row) => slider.swapTo(across, value, row) }, cell.set);
     return slider.release();
   });
@@ -92,7 +103,7 @@ async function clickCell(walk: Walk): Promise<void> {
     expect(listDifferences(ofCell.scenario, ofRun.scenario), `the cell and the run ${label}`).toEqual([]);
     expect(ofRun.seeds).toBe(ofCell.seeds);
   }
-  if (lookAlike(walk.screen, before) || walk.random.chance(0.7)) return;
+  if (isDot || walk.random.chance(0.7)) return;
   await walk.undo();
   expect(lookAlike(walk.screen, before), 'the runs after one Undo').toBe(true);
 }
@@ -125,10 +136,20 @@ async function chooseRival(walk: Walk): Promise<void> {
   expect(runsOf(walk.document)[locateEdited(walk.document)].scenario[choice.family]?.id).toBe(choice.id);
 }
 
-/** Any example holds on another network. */
-async function chooseNetwork(walk: Walk): Promise<void> {
-  const others = ['constant', 'uniform'].filter((id) => id !== walk.document.scenario.network.id);
-  await walk.perform(`choose ${others[0]}`, () => chooseModule(walk.controller, 'network', others[0]));
+/** Any example holds on another network. One without rivals also takes another learner or protocol with the same goal. */
+async function chooseOther(walk: Walk): Promise<void> {
+  const { scenario, pinned } = walk.document;
+  const main = mainFamilyOf(scenario);
+  const isFree = (main === 'learner' || main === 'protocol') && !pinned.some(({ linked }) => linked);
+  const family = isFree ? main : 'network';
+  const [{ modules }] = menuOf(catalog, scenario, family);
+  const goalWith = (id = ''): string => defaultCharts(catalog, { ...scenario, [family]: { id } })[0];
+  const present = scenario[family]?.id;
+  const others = modules
+    .map(({ id }) => id)
+    .filter((id) => id !== present && goalWith(id) === goalWith(present));
+  const id = pick(walk, others.slice(0, USUAL_MODULES));
+  if (id) await walk.perform(`choose ${id}`, () => chooseModule(walk.controller, family, id));
 }
 
 /** A name that nobody gave may state only what its run has, and begins with a module if one differs. */
@@ -184,7 +205,7 @@ const offered = [
   clickCell,
   chooseAxis,
   chooseRival,
-  chooseNetwork,
+  chooseOther,
   undo,
 ];
 const walks = examples.map((example, seed) => ({ example, seed }));
