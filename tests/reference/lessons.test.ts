@@ -6,9 +6,24 @@ import { releasedLessons } from '../../src/teaching/lessons/released.ts';
 import { completeScenario } from '../../src/engine/scenario/parse.ts';
 
 function keepForGrading(step: Step): Step {
-  const { title, prediction, challenge, exercise, mystery, playground, controls, actions } = step;
-  const asked = {
+  const {
+    id,
     title,
+    inClass,
+    explain,
+    prediction,
+    challenge,
+    exercise,
+    mystery,
+    playground,
+    controls,
+    actions,
+  } = step;
+  const asked = {
+    id,
+    title,
+    inClass,
+    explain,
     mystery,
     prediction: prediction && {
       prompt: prediction.prompt,
@@ -28,7 +43,7 @@ function keepForGrading(step: Step): Step {
   };
 }
 
-const toGraded = ({ title, steps }: Lesson): Lesson => ({ title, steps: steps.map(keepForGrading) });
+const toGraded = ({ id, title, steps }: Lesson): Lesson => ({ id, title, steps: steps.map(keepForGrading) });
 const keyOf = (lesson: Lesson): string => JSON.stringify(identifyLesson(lesson));
 const current = builtInLessons.map(({ lesson }) => lesson).filter(({ tour }) => !tour);
 
