@@ -25,6 +25,8 @@ const ACTIVITIES: Record<TeamMember['activity'], string> = {
 const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.7, 0.92, 0.16];
 /** A smaller agent has no room for the task or report that it holds. */
 const MIN_HOLDING_RADIUS = 7;
+/** In a smaller ring, further labels would cover the agents. */
+const MIN_ROOMY_RADIUS = 55;
 /** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
 const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
 
@@ -105,6 +107,7 @@ export function drawAgents(stage: Stage): HitArea[] {
 export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
   const { colours, context, team, table, seats, seating } = stage;
   const { lead, hub } = seating.after;
+  const hasRoom = table.radius >= MIN_ROOMY_RADIUS;
   const beside = (agent: number, x: number, y: number) => ({
     at: seats[agent],
     direction: { x, y },
@@ -117,7 +120,7 @@ export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
   if (hub >= 0 && hub !== lead) {
     // A specialist that reads all reports leaves its own queue waiting.
     const { kinds } = team.members[hub];
-    const backlog = kinds ? [`its queue: ${sum(kinds, (kind) => team.queues[kind])}`] : [];
+    const backlog = kinds && hasRoom ? [`its queue: ${sum(kinds, (kind) => team.queues[kind])}`] : [];
     drawTag(
       stage,
       ['Hub', ...backlog],
@@ -143,7 +146,7 @@ export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
   ];
   for (const { name, turn, fill, agents } of samples) {
     const agent = least(agents, (one) => Math.abs(seats[one].turn - turn));
-    if (agent === undefined) continue;
+    if (agent === undefined || !hasRoom) continue;
     const { outward } = pointOnRing(table, seats[agent].turn);
     drawTag(stage, [name], beside(agent, -outward.x, -outward.y), fill);
   }
