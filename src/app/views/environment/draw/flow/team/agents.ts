@@ -23,8 +23,8 @@ const ACTIVITIES: Record<TeamMember['activity'], string> = {
 };
 /** In radii of the whole agent. */
 const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.7, 0.92, 0.16];
-/** A smaller agent has no room for the task or report that it holds. */
-const MIN_HOLDING_RADIUS = 7;
+/** A smaller agent has no room for the rest of its arc, or for the task or report that it holds. */
+const MIN_DETAILED_RADIUS = 9;
 /** In a smaller ring, further labels would cover the agents. */
 const MIN_ROOMY_RADIUS = 55;
 /** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
@@ -45,7 +45,7 @@ function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, 
   const parts = [
     { stroke: colours.ink, from: 0, to: right },
     { stroke: colours.orange, from: right, to: right + wrong },
-    { stroke: colours.belt, from: right + wrong, to: 1 },
+    ...(radius < MIN_DETAILED_RADIUS ? [] : [{ stroke: colours.belt, from: right + wrong, to: 1 }]),
   ];
   const angleOf = (share: number): number => 2 * Math.PI * (share - 0.25);
   for (const { stroke, from, to } of parts)
@@ -58,7 +58,7 @@ function drawDisc({ surface, colours }: Stage, place: Place, activity: TeamMembe
   const { x, y, radius } = place;
   const fills = { working: colours.blue, reading: colours.pink, leading: colours.soft, other: colours.grey };
   surface.path({ fill: fills[activity] }, (path) => circle(path, x, y, DISC_RADIUS * radius));
-  if (radius < MIN_HOLDING_RADIUS || activity === 'other') return;
+  if (radius < MIN_DETAILED_RADIUS || activity === 'other') return;
   if (activity === 'reading')
     surface.path({ fill: colours.paper }, (path) => circle(path, x, y, 0.19 * radius));
   else drawSquares(surface, colours.paper, [place], 0.42 * radius);

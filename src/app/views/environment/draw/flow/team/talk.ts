@@ -25,7 +25,7 @@ interface Talk {
 /** How far the middle of a link is drawn towards the centre, which keeps those of neighbours in sight. */
 const BOWS: Record<Pattern, number> = { silence: 0, web: 0, pairs: 0.6, star: 0.4, links: 0.35 };
 /** A web of more links looks no different, and would slow every frame. */
-const MAX_WEB_LINKS = 500;
+const MAX_WEB_LINKS = 280;
 /** The most messages that are drawn of one report to everyone. */
 const MAX_FAN = 32;
 /** More links than this are drawn as hairlines. */
