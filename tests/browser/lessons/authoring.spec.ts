@@ -31,6 +31,7 @@ test('a lesson made in the UI opens from its exported HTML file offline', async 
   await app.input('At least (%)').fill('95');
   await page.keyboard.press('Enter');
   await expect(page.getByText('The challenge starts unsolved.')).toBeVisible();
+  await app.group('Control in use').getByRole('button', { name: 'Fanout' }).click();
   await app.field('Fanout').fill('5');
   await app.press('Check');
   await app.button('Use these settings').waitFor();
