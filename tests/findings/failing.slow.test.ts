@@ -1,6 +1,7 @@
 /** No design is ahead because its work fails, in any example and by any of its measures. */
 import { describe, expect, it } from 'vitest';
 import { meanOf } from '../../src/analysis/statistics/interval.ts';
+import { wordLeftOut } from '../../src/analysis/statistics/leftOut.ts';
 import { betterOf, comparedIn } from '../../src/analysis/studies/scaling/experiment.ts';
 import { samplesOfQuantity } from '../../src/analysis/studies/scaling/quantity.ts';
 import { failingSamples } from '../../src/analysis/studies/scaling/shortfalls.ts';
@@ -152,7 +153,7 @@ it('a team that hangs before its first answer does not lead on messages', async 
   const hung = completeScenario({ ...scenario, faults: [{ ...FAULTS[1], many: 4, atSeconds: 0 }] });
   const results = [(await measure(runner, setup, hung))!, (await measure(runner, setup, scenario))!];
   expect(results[0].outcomes[0]).toBeLessThan(results[1].outcomes[0] / 2);
-  expect(results[0].leftOut?.percent).toBe(100);
+  expect(wordLeftOut(results[0])).toBe('“Task success rate” is missing');
   expect(markWinner(results, rulesOf(setup), 'cost')[0]).toBeUndefined();
 });
 

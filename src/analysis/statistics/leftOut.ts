@@ -19,6 +19,7 @@ export interface Unserved {
 
 /** The main result of a scenario, in which more is better. */
 interface Achieved {
+  /** -Infinity if the runs have none, so that a team that never answers is behind any that does. */
   value: number;
   isPercent: boolean;
 }
@@ -64,7 +65,8 @@ export function readLeftOut(
   if (!declared) return undefined;
   const { metric, clause, isServed, result } = declared;
   const value = read(metric);
-  if (result) return Number.isNaN(value) ? undefined : { percent: 0, clause, result: { ...result, value } };
+  if (result)
+    return { percent: 0, clause, result: { ...result, value: Number.isNaN(value) ? -Infinity : value } };
   const percent = isServed ? 100 - value : value;
   return percent > 0 ? { percent, clause } : undefined;
 }
