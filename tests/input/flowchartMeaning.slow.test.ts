@@ -354,6 +354,10 @@ it('reads an embedded diagram of another type as one node, and refuses one that 
   expect(() => importWorkflow(text.replace('\n}', ''))).toThrow('"auth" does not end');
 });
 
+it('reads a chain whose links start new lines', () => {
+  expect(outline('swimlane\na --> b\n  --> c')).toEqual({ start: 'a', a: 'b', b: 'c', c: 'end' });
+});
+
 it('keeps the label of each arrow', () => {
   const arrows = listArrows(
     importWorkflow(chart('Split -->|tables| a -->|rows| Merge', 'Split -->|prose| b --> Merge')),

@@ -19,6 +19,8 @@ import {
 const SEPARATORS = /[\s;]*/y;
 const SPACES = /[ \t]*/y;
 const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
+/** A chain goes on if a later line starts with a link. */
+const BEFORE_LINK = /\s*(?=--|==|-\.)/y;
 /** Statements that do not affect the graph. */
 const IGNORED = [
   // A directive, and a comment.
@@ -207,7 +209,7 @@ class FlowchartReader {
   /** "a & b --> c -.-> d". */
   private readChain(): void {
     let sources = this.readNodes();
-    while (!this.match(STATEMENT_END)) {
+    while (this.match(BEFORE_LINK) || !this.match(STATEMENT_END)) {
       const link = this.readLink();
       const targets = this.readNodes();
       if (link)
