@@ -12,6 +12,7 @@ import { findEnds } from './directLabels.ts';
 import {
   type ChartLayout,
   countDataSeries,
+  hasSeveralDots,
   DIRECT_LABEL_FONT,
   lastDefined,
   positionOf,
@@ -128,8 +129,9 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
         !decoration && label === all[series].label && styles[i].colour === styles[series].colour,
     );
     // A kept run can have a dot without a line of its own.
-    const ownName = namesLines && line < 0 ? all[series].label : names[line];
-    const name = namesDots ? ownName : undefined;
+    const hasOwnName = line < 0 && (namesLines || (spec.labels === 'direct' && hasSeveralDots(all)));
+    const ofLine = namesDots ? names[line] : undefined;
+    const name = hasOwnName ? all[series].label : ofLine;
     if (!name && !value) return [];
     return { series, own: [series, line], anchors: [anchor], shapes: listShapes(name, value, valueSize) };
   });
