@@ -140,7 +140,8 @@ export const designATeamExamples = defineExamples([
       'environment.fading': [0.1, 0.3, 0.5, 0.7, 0.9],
       'environment.briefSeconds': [0, 0.025, 0.05, 0.1, 0.2],
     },
-    stillAt: 20,
+    // Several reports are under way then.
+    stillAt: 30.1,
     slidersReplayFrom: 0,
     scenario: {
       agents: 32,

@@ -14,7 +14,7 @@ const HELD_AT = [0.7, 0.5, 0.3, 0.15, 0.02, 0.15, 0.3, 0.4, 0.5, 0.6, 0.7, 0.85]
 /** The buttons that lead from each design to the next. */
 const TEAM_DESIGNS = [[], ['Gossip', 'Specialists'], ['Hub', 'Orchestrator']];
 /** Each design plays in real time for `frames`, from the second `start` of its `duration`. */
-const TEAM_CLIP = { start: 30, duration: 60, frames: 16, frameMs: 110, quality: 40 };
+const TEAM_CLIP = { start: 30, duration: 60, frames: 12, frameMs: 110, quality: 40 };
 
 const littleEndian = (size: number, ...values: number[]): Buffer =>
   Buffer.from(values.flatMap((value) => Array.from({ length: size }, (_, i) => (value >> (8 * i)) & 255)));
@@ -93,6 +93,7 @@ const teamShot: Shot = {
       await page.getByRole('button', { name: /^Try\b/ }).waitFor();
       for (let frame = 0; frame < frames; frame++) {
         await playground.seek(Number(((start + (frame * frameMs) / 1000) / duration).toFixed(5)));
+        await page.getByRole('slider', { name: 'Time', exact: true }).blur();
         await waitUntilIdle(page);
         stills.push(await captureWebp(page, CLIP, quality));
       }
