@@ -96,6 +96,7 @@ export const fallsShort = (point: Served, curve: readonly Served[]): boolean =>
 /** "79%", or "0.5%". Near either end it keeps a decimal, so that "100%" means all. */
 export function formatLeftOut(result: Served): string {
   const achieved = result.leftOut?.result;
+  if (achieved?.value === -Infinity) return 'missing';
   if (achieved)
     return achieved.isPercent ? `${Math.round(achieved.value)}%` : formatNumber(achieved.value, 2);
   const percent = percentLeftOut(result);
