@@ -67,12 +67,17 @@ it('gives a terminal assumed numbers when it becomes a call, and takes them away
   expect(call.nodes.r).toMatchObject({ input: 1000, output: 300, assumed: ['seconds', 'input', 'output'] });
   const tool = choose(call, 'r', 'Model', 'Tool');
   expect(tool.nodes.r).toEqual({
+    id: 'r',
     tool: true,
     seconds: call.nodes.r.seconds,
     next: [{ to: ['end'] }],
     assumed: ['seconds'],
   });
-  expect(choose(tool, 'r', 'Model', 'No work').nodes.r).toEqual({ instant: true, next: [{ to: ['end'] }] });
+  expect(choose(tool, 'r', 'Model', 'No work').nodes.r).toEqual({
+    id: 'r',
+    instant: true,
+    next: [{ to: ['end'] }],
+  });
 });
 
 it('takes a threshold for a probability on request', () => {
