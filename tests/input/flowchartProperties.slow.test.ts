@@ -88,7 +88,7 @@ const stagesFrom = (stages: string[][]) =>
 const plainId = (letter: string, stage: number): string => `${letter}${stage}`;
 const OPTIONS = { seed: 1, endOnFailure: true };
 
-it('changes no figure beyond its noise when the lines are reordered and the ids renamed', () => {
+it('changes no figure beyond its noise when the lines are reordered and the ids renamed', async () => {
   const keys = fc.array(fc.nat(), { minLength: 24, maxLength: 24 });
   const property = fc.property(stagesFrom([...UNCHECKED, ...CHECKED]), keys, (stages, order) => {
     const { lines, rates } = draw(stages, plainId);
@@ -100,10 +100,10 @@ it('changes no figure beyond its noise when the lines are reordered and the ids 
     expect(Math.abs(second.failed - first.failed)).toBeLessThan(NOISE);
     expect(Math.abs(second.calls / first.calls - 1)).toBeLessThan(NOISE / 100);
   });
-  fc.assert(property, { ...OPTIONS, numRuns: 25 });
+  await fc.assert(property, { ...OPTIONS, numRuns: 25 });
 });
 
-it('never gives more success for a lower accuracy, without checks', () => {
+it('never gives more success for a lower accuracy, without checks', async () => {
   const property = fc.property(
     stagesFrom(UNCHECKED),
     fc.nat(),
@@ -116,5 +116,5 @@ it('never gives more success for a lower accuracy, without checks', () => {
       expect(run(lines, lowered).success).toBeLessThanOrEqual(run(lines, rates).success);
     },
   );
-  fc.assert(property, { ...OPTIONS, numRuns: 12 });
+  await fc.assert(property, { ...OPTIONS, numRuns: 12 });
 });

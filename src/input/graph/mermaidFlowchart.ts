@@ -19,8 +19,8 @@ import {
 const SEPARATORS = /[\s;]*/y;
 const SPACES = /[ \t]*/y;
 const STATEMENT_END = /[ \t]*(?:[;\n]|(?=%%)|$)/y;
-/** A chain goes on if a later line starts with a link. */
-const BEFORE_LINK = /\s*(?=--|==|-\.)/y;
+/** A chain goes on if a later line starts with a link, also after comments. */
+const BEFORE_LINK = /\s*(?:%%.*\n\s*){0,200}(?=--|==|-\.)/y;
 /** Statements that do not affect the graph. */
 const IGNORED = [
   // A directive, and a comment.

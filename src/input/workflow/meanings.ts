@@ -60,7 +60,7 @@ const HIGH = /[>≥]|\babove\b|\bover\b/i;
 
 /** The verdict that a text names, as "not grounded" or "score ≥ 8" does. */
 export function readVerdict(text: string): 'approved' | 'rejected' | undefined {
-  const words = toWords(text).replace(/(\w+) false$/, 'not $1');
+  const words = toWords(text).replace(/\b(\w+) false$/, 'not $1');
   const [approval, rejection] = [WORDS.approved.exec(words), WORDS.rejected.exec(words)];
   // Of "no errors" and "errors", or of "not valid" and "valid", the longer starts first.
   if (approval && !(rejection && rejection.index < approval.index)) return 'approved';
