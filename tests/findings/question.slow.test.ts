@@ -59,6 +59,11 @@ describe('an example’s own question', () => {
     ['more-failures', '50 to 85%'],
     ['erasure-coding', 'Under 25%'],
     ['self-healing', 'Under 25%'],
+    ['plumtree', '10 to 40%'],
+    ['large-gossip', '1.5 to 3 times'],
+    ['how-far', '50 to 85%'],
+    ['shared-notebook', '1.1 to 1.5 times'],
+    ['training-stragglers', '1.5 to 3 times'],
   ])('of %s has the answer %s', async (id, right) => {
     expect((await askExample(id))?.right).toBe(right);
   });

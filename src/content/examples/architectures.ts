@@ -1,5 +1,5 @@
 import { defineExamples } from './define.ts';
-import { askRange } from './question.ts';
+import { askRatio } from './question.ts';
 import type { Example } from './example.ts';
 import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
 import { handoffReview, relayScenario, teamView } from './teamSettings.ts';
@@ -81,11 +81,9 @@ export const architectureExamples: Example[] = defineExamples([
       source: 'point',
       metrics: ['environment.missed', 'architecture.load', ...LATENCY_PARTS],
       ask: ({ designs: [split, whole] }) =>
-        askRange(
+        askRatio(
           'A request takes how many times as long with microservices as in the monolith?',
           split.now.mean / whole.now.mean,
-          [0.9, 1.1, 1.5, 3],
-          ' times',
         ),
       state(...runs) {
         const missed = 'environment.missed';

@@ -3,14 +3,17 @@ import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import type { Conclusion, Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { type CardFinding, named, say, type Wording } from './finding.ts';
+import { type CardFinding, type Finding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, sizeOf, SLIGHT } from './lines.ts';
+import { askRange, type Question } from './question.ts';
 import { conclude, contrast, count, numberOf, sortBySetting, YES_IF_LOWER } from './resultPhrases.ts';
 
 const oneRumour = { id: 'facts', meanSeconds: 0.01, limit: 1 };
 const noUpdates = { id: 'facts', updates: false };
 
 const outbreak = { id: 'sir', recoverySeconds: 4 };
+
+const SMALL_GROUP = 100;
 
 const COVERAGE = 'environment.spread';
 const TIME_TO_ALL = 'environment.allKnow';
@@ -26,6 +29,13 @@ function wordHubs({ current, at, general, hasOtherSettings }: CardFinding): Word
   // Only a scale-free graph has a number of links for each new agent.
   const hasHubs = typeof current.setting('topology.links') === 'number';
   return say`The rumour reaches all ${sizeOf(at)} in ${formatSeconds(current.now.mean)}.${hasHubs && ' Hubs tend to hear it first and most often, because so many neighbours can tell them.'}`;
+}
+
+function askCrowd({ current: { points, now } }: Finding): Question | undefined {
+  const small = points.find(({ at }) => at === SMALL_GROUP);
+  if (!small || now.at <= small.at) return undefined;
+  const prompt = `Reaching ${count(now.at, 'agent')} takes how many times as long as reaching ${small.at}?`;
+  return askRange(prompt, now.mean / small.mean, [1.5, 3, 10, 50], ' times');
 }
 
 function wordPruning({ designs: [tree, flood], general, hasOtherSettings }: CardFinding): Wording {
@@ -110,6 +120,7 @@ export const gossipExamples: Example[] = defineExamples([
     answer: {
       isUnordered: true,
       seeds: 4,
+      ask: askCrowd,
       state(...runs) {
         const [small, ...larger] = sortBySetting('agents', runs);
         const large = larger.at(-1);
@@ -146,7 +157,7 @@ export const gossipExamples: Example[] = defineExamples([
     },
     pinned: {
       '1,000 agents': { own: ['agents'], agents: 1000 },
-      '100 agents': { own: ['agents'], agents: 100 },
+      '100 agents': { own: ['agents'], agents: SMALL_GROUP },
     },
     view: {
       main: 'environment',
@@ -240,7 +251,16 @@ export const gossipExamples: Example[] = defineExamples([
     asksAbout: 'protocol',
     summary:
       'Each duplicate removes a link, so later updates arrive about once. Overlapping updates prune too much, and grafts repair that.',
-    answer: { word: wordPruning },
+    answer: {
+      word: wordPruning,
+      ask: ({ designs: [tree, flood] }) =>
+        askRange(
+          'What share of a flood’s bytes does Plumtree send?',
+          Math.round((100 * tree.now.mean) / flood.now.mean),
+          [10, 40, 70],
+          '%',
+        ),
+    },
     suggestion: 'crash two agents in the middle, and watch the tree mend.',
     action: { crash: [10, 17] },
     menu: 'protocol',

@@ -27,6 +27,10 @@ export function askRange(
 export const askPercentage = (prompt: string, percent: number): Question | undefined =>
   askRange(prompt, Math.round(percent), [25, 50, 85], '%');
 
+/** For two designs whose names or pictures already suggest the winner. Under 0.9 times allows for the other outcome. */
+export const askRatio = (prompt: string, ratio: number): Question | undefined =>
+  askRange(prompt, ratio, [0.9, 1.1, 1.5, 3], ' times');
+
 /** Each of the `options` is at least twice the one before. Undefined if the factor is near none of them. */
 export function askFactor(prompt: string, factor: number, options: readonly number[]): Question | undefined {
   const answer = options.findIndex((one) => Math.max(factor / one, one / factor) <= NEAR);

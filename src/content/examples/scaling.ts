@@ -11,6 +11,8 @@ import {
   type Wording,
 } from './finding.ts';
 import { lastPoint, sizeOf } from './lines.ts';
+import { askPercentage } from './question.ts';
+import { count } from './resultPhrases.ts';
 
 /** Each server has its own queue and crashes alone. The load balancer compares enough of them to keep all busy. */
 const monolith = { id: 'monolith', routing: 'shortest', choices: 16 };
@@ -61,7 +63,16 @@ export const scalingExamples: Example[] = defineExamples([
       'Servers take turns at a shared lock. In one design, its holder also updates all others, each at a share of its work.',
     summary:
       'More servers add throughput until they queue for a shared lock, and lose it if the lock holder must update every other server.',
-    answer: { word: wordSharing, why: explainCeiling, metrics: [WAITING, UPDATING] },
+    answer: {
+      word: wordSharing,
+      why: explainCeiling,
+      ask: ({ designs: [, nothing, lock], at }) =>
+        askPercentage(
+          `At ${count(at, 'server')}, what share of the throughput is left if a lock is shared?`,
+          (100 * lock.now.mean) / nothing.now.mean,
+        ),
+      metrics: [WAITING, UPDATING],
+    },
     suggestion: 'raise Servers to 48.',
     action: { set: { agents: 48 } },
     labels: {

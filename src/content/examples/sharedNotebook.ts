@@ -2,6 +2,8 @@ import type { NamedSwitch } from '../schema/display.ts';
 import { defineExamples } from './define.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because, beyondBend, endsAhead, firstPoint, gains, lastPoint, sizeOf } from './lines.ts';
+import { askRatio } from './question.ts';
+import { count } from './resultPhrases.ts';
 
 const SOLVED = 'notebook-solved';
 const NEXT = 'environment.next';
@@ -69,7 +71,16 @@ export const sharedNotebookExamples = defineExamples([
       'LLM agents note what worked on each of 24 kinds of task. They follow their notes, right or wrong.',
     summary:
       'What one agent learns, all can use. But if every use rewrites a note, a large team wears its notebook out.',
-    answer: { word: wordNotebook, why: explainNotes, metrics: [GUIDED, MISLED, VERSIONS, COST, MESSAGES] },
+    answer: {
+      word: wordNotebook,
+      why: explainNotes,
+      ask: ({ designs: [shared, own], at }) =>
+        askRatio(
+          `At ${count(at, 'agent')}, sharing notes solves how many times as many tasks?`,
+          shared.now.mean / own.now.mean,
+        ),
+      metrics: [GUIDED, MISLED, VERSIONS, COST, MESSAGES],
+    },
     suggestion: 'switch on Rewriting.',
     action: { set: { [REWRITES]: true } },
     hasRealAlternatives: true,

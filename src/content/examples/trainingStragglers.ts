@@ -10,6 +10,8 @@ import {
   type Wording,
 } from './finding.ts';
 import { because, endsAhead, lastPoint, worsens } from './lines.ts';
+import { askRatio } from './question.ts';
+import { count } from './resultPhrases.ts';
 
 const ERROR = 'learner.off-optimum';
 const TIME = 'time-to-optimum';
@@ -81,6 +83,11 @@ export const stragglerExamples = defineExamples([
     summary:
       'The more workers, the more often a slow one holds up a synchronous round. Asynchronous training does not wait, and a short timeout does nearly as well.',
     answer: {
+      ask: ({ designs: [waiting, free], at }) =>
+        askRatio(
+          `At ${count(at, 'machine')}, synchronous training takes how many times as long?`,
+          waiting.now.mean / free.now.mean,
+        ),
       word: wordTraining,
       why: explainTraining,
       metrics: [WAITING, STALENESS],
