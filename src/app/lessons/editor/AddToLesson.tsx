@@ -77,6 +77,8 @@ function AddForm({
   const [replaysSliders, setReplaysSliders] = useState(step.playground?.commands.some(namesMessage) ?? false);
   // The same run with the moved sliders at their final values from the start, if any were moved.
   const settled = step.playground && withSettledSliders(step.playground);
+  // The copied question is about the final values, so its answer need not hold for a replay that begins with others.
+  const prediction = settled && replaysSliders && replaces === null ? undefined : step.prediction;
   const index = replaces ?? draft.steps.length;
   const update = (patch: Partial<Step>): void => setStep({ ...step, ...patch });
 
@@ -91,13 +93,20 @@ function AddForm({
     setDraftId(id);
     setReplaces(null);
     if (replaces !== null) setStep(fresh);
-    else if (chosen.tour !== draft.tour) update({ controls: fresh.controls, prediction: fresh.prediction });
+    else if (chosen.tour !== draft.tour) {
+      // A tour asks nothing, and a question brings its own start, curve and action.
+      const asking = fresh.prediction !== step.prediction && {
+        playground: fresh.playground,
+        action: fresh.action,
+      };
+      update({ controls: fresh.controls, prediction: fresh.prediction, ...asking });
+    }
   }
   function add(event: SyntheticEvent): void {
     event.preventDefault();
     if (index >= MAX_STEPS)
       return setError(`A lesson has at most ${MAX_STEPS} steps. Choose another lesson.`);
-    const added = settled && !replaysSliders ? { ...step, playground: settled } : step;
+    const added = settled && !replaysSliders ? { ...step, playground: settled } : { ...step, prediction };
     const lesson = { ...draft, steps: draft.steps.toSpliced(index, 1, added) };
     try {
       // Refuses a step that would make the lesson too large to open.
@@ -145,9 +154,7 @@ function AddForm({
       )}
       <LineField label="Step title" value={step.title} onChange={(title) => update({ title })} />
       <TextField label="Text" value={step.text} onChange={(text) => update({ text })} />
-      {step.prediction && replaces === null && (
-        <p className="muted">The step asks: {step.prediction.prompt}</p>
-      )}
+      {prediction && replaces === null && <p className="muted">The step asks: {prediction.prompt}</p>}
       <StageOptions stage={step} time={capture.time} onChange={update} />
       {settled && (
         <Checkbox
