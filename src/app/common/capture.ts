@@ -17,6 +17,8 @@ export interface Capture {
   time?: number;
   /** The labels of the stage's parameters that hold the user's records. */
   records?: readonly string[];
+  /** The audience is still guessing. */
+  isAnswerHidden?: boolean;
   /** Present with Ask first or a hidden answer. */
   ask?: () => Promise<Asked>;
 }

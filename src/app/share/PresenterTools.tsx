@@ -11,7 +11,7 @@ import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { Checkbox } from './Checkbox.tsx';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
-import { describeData, needsLocalData, stageLink } from './store/links.ts';
+import { describeData, needsLocalData, questionLink, stageLink } from './store/links.ts';
 import { useSharedCapture } from './useSharedCapture.ts';
 
 /** Longer links are not worth typing, so they are not shown under the code. */
@@ -60,7 +60,9 @@ function TargetCode({
 function CapturedCode({ capture }: { capture: Capture }): ReactNode {
   const data = describeData(capture);
   const [isAgreed, setAgreed] = useState(!data);
-  const shared = useSharedCapture(capture);
+  const [isHidden, setHidden] = useState(capture.isAnswerHidden === true);
+  const stage = useSharedCapture(capture)?.stage;
+  const link = stage && (stage.playground && isHidden ? questionLink(stage.playground) : stageLink(stage));
   return (
     <>
       {data && (
@@ -69,16 +71,23 @@ function CapturedCode({ capture }: { capture: Capture }): ReactNode {
           <Checkbox label="Show the code with this data" checked={isAgreed} onChange={setAgreed} />
         </>
       )}
-      {shared && isAgreed && <TargetCode target={{ url: `${siteUrl()}#${stageLink(shared.stage)}` }} />}
+      {link && isAgreed && (
+        <TargetCode target={{ url: `${siteUrl()}#${link}` }}>
+          {capture.isAnswerHidden && !capture.stage.playground?.view.hidesAnswer && (
+            <Checkbox label="Hide the answer" checked={isHidden} onChange={setHidden} />
+          )}
+        </TargetCode>
+      )}
     </>
   );
 }
 
-/** The code of the page's address, unless that leaves out the page's data. */
+/** The code of the page's address, unless that leaves out the page's data, or would show a hidden answer. */
 function PageCode(): ReactNode {
   const [capture] = useState(() => captureStore.getState().capture?.());
   const url = siteUrl() + location.hash;
-  if (capture && (describeData(capture) || needsLocalData(url))) return <CapturedCode capture={capture} />;
+  if (capture && (capture.isAnswerHidden || describeData(capture) || needsLocalData(url)))
+    return <CapturedCode capture={capture} />;
   return <TargetCode target={{ url }} />;
 }
 

@@ -2,10 +2,12 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { withQuestion } from '../../../src/app/lessons/store/askedStep.ts';
 import { openLink } from '../../../src/app/playground/files/store/editing.ts';
 import { restoreExample } from '../../../src/app/playground/frame/store/restore.ts';
+import { readQuestion } from '../../../src/app/playground/headline/store/pageQuestion.ts';
 import { hideAnswer, showAnswer } from '../../../src/app/playground/store/asking.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { currentSettings, isAnswerHidden } from '../../../src/app/playground/store/state.ts';
-import { stageLink } from '../../../src/app/share/store/links.ts';
+import { MAX_QR_LENGTH, questionLink, stageLink } from '../../../src/app/share/store/links.ts';
+import { examples } from '../../../src/content/examples/index.ts';
 import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
 import { exampleLink } from '../../../src/document/links/exampleLink.ts';
 import { catalog, findExample, tweak } from './tweaks.ts';
@@ -60,6 +62,39 @@ it('asks again about the present settings, also one that was set during the run'
   expect(controller.clock.time).toBeCloseTo(0.4);
   expect(currentSettings(controller.state).network.loss).toBe(0.2);
   expect(controller.state.document).toBe(document);
+});
+
+async function setLateAndRewind(
+  controller: PlaygroundController,
+  path: string,
+  value: number,
+): Promise<void> {
+  await controller.clock.seek(0.4);
+  await controller.send({ do: 'set', path, value });
+  await controller.clock.seek(0);
+}
+
+it('gives the room a link that asks about the values that were set during the run', async () => {
+  const controller = await openAsking('raft');
+  await setLateAndRewind(controller, 'network.loss', 0.2);
+  const phone = new PlaygroundController();
+  onTestFinished(() => phone.close());
+  await openLink(phone, questionLink(controller.state.document));
+  expect(isAnswerHidden(phone.state)).toBe(true);
+  expect(phone.clock.time).toBe(0);
+  expect(currentSettings(phone.state).network.loss).toBe(0.2);
+});
+
+it('fits every example’s question into a QR code, with room for the site’s address', () => {
+  const tooLong = examples.filter(({ document }) => questionLink(document).length > MAX_QR_LENGTH - 100);
+  expect(tooLong.map(({ id }) => id)).toEqual([]);
+});
+
+it('gives a lesson’s step the answer for its own values, though the playhead is before their change', async () => {
+  const controller = await openAsking('erasure-coding');
+  await setLateAndRewind(controller, 'network.loss', 0);
+  const { question } = await readQuestion(controller);
+  expect(question?.options[question.answer]).toBe('85% or more');
 });
 
 it('leaves Your system alone', async () => {

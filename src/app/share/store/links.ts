@@ -4,6 +4,7 @@ import { omitDefaultDisplay, shippedLinkOf } from '../../../document/links/examp
 import { MAX_LINK_LENGTH, splitFragment } from '../../../document/links/fragment.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { isTextReference } from '../../../document/links/longTexts.ts';
+import { withStartingValues } from '../../../document/settle.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
 import type { Capture } from '../../common/capture.ts';
@@ -21,6 +22,10 @@ export function withHiddenAnswer(document: PlaygroundDocument, isHidden: boolean
   if (isHidden === (document.view.hidesAnswer === true)) return document;
   return { ...document, view: { ...document.view, hidesAnswer: isHidden || undefined } };
 }
+
+/** A link that asks what the screen asks. It opens at time 0, so values that were set during the run hold from then. */
+export const questionLink = (document: PlaygroundDocument): string =>
+  stageLink({ playground: withHiddenAnswer(withStartingValues(document), true) });
 
 const listQuoted = (names: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(names.map((name) => `“${name}”`));
