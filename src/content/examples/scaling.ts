@@ -68,7 +68,7 @@ export const scalingExamples: Example[] = defineExamples([
       why: explainCeiling,
       ask: ({ designs: [, nothing, lock], at }) =>
         askPercentage(
-          `At ${count(at, 'server')}, what share of the throughput is left if a lock is shared?`,
+          `At ${count(at, 'server')}, a lock alone leaves what share of the throughput?`,
           (100 * lock.now.mean) / nothing.now.mean,
         ),
       metrics: [WAITING, UPDATING],
