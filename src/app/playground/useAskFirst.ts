@@ -1,7 +1,8 @@
 import { useEffect } from 'react';
 import { useStore } from 'zustand';
+import { canAsk } from '../../document/asking.ts';
 import { askFirstStore, asksFirst } from '../common/store/askFirst.ts';
-import { canAsk, hideAnswer, showAnswer } from './store/asking.ts';
+import { hideAnswer, showAnswer } from './store/asking.ts';
 import type { PlaygroundController } from './store/controller.ts';
 import { isAnswerHidden } from './store/state.ts';
 

@@ -1,9 +1,9 @@
 import type { StoreApi } from 'zustand/vanilla';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { canAsk, findAskingTime } from '../../../document/asking.ts';
 import { asGivenStart } from '../../../document/start.ts';
 import type { PlaybackClock } from '../../session/clock.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
-import { canAsk, findAskingTime } from './asking.ts';
 import type { BackgroundRuns } from './backgroundRuns.ts';
 import type { OpenOptions } from './edit.ts';
 import type { KeyEvents } from './keyEvents.ts';

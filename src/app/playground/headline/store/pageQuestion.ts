@@ -1,12 +1,12 @@
 /** Gets the question about a Playground's present settings from the page's store of results. */
 import type { Question } from '../../../../content/examples/question.ts';
 import type { PlaygroundDocument } from '../../../../content/schema/document.ts';
+import { canAsk } from '../../../../document/asking.ts';
 import { isSameValue } from '../../../../document/parameters.ts';
 import { findAction, subjectOfHeadline } from '../../../../document/settle.ts';
 import type { RunHeadline } from '../../../../findings/headline.ts';
 import { findQuestion } from '../../../../findings/question.ts';
 import type { Asked } from '../../../common/capture.ts';
-import { canAsk } from '../../store/asking.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { headlineFeedOf } from './headlineFeed.ts';
 import { computeHeadline, createRunner } from './pageRunner.ts';
