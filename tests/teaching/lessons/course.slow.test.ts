@@ -105,7 +105,8 @@ const checks: Record<string, (checks: Checks) => void | Promise<void>> = {
     says('misses about 30%', shown(missed, 'Monolith'));
     says('8% missed against 22%', acted(missed, 'Monolith'), acted(missed));
   },
-  async 'class-2/size'({ meets }) {
+  async 'class-2/size'({ meets, read, says }) {
+    says('About 500 a second', read(throughput, { set: { 'architecture.coherency': 0 } }));
     const sizes = [16, 24, 28, 32, 40];
     const met = await Promise.all(sizes.map((agents) => meets({ agents })));
     expect(sizes.filter((_, index) => met[index][0])).toEqual([24, 28, 32]);
@@ -284,7 +285,9 @@ const otherSteps = builtInLessons
 /** results.slow.test.ts checks a challenge that a class takes over with its words. */
 const isTakenOver = ({ challenge, text, notes }: Step): boolean =>
   challenge !== undefined &&
-  otherSteps.some((other) => other.challenge === challenge && other.text === text && other.notes === notes);
+  otherSteps.some(
+    (other) => other.challenge === challenge && other.text === text && notes?.startsWith(other.notes ?? ''),
+  );
 
 describe.each(classes)('$id', ({ id, lesson }) => {
   it.each(lesson.steps.filter((step) => !isTextOnly(step) && !isTakenOver(step)))(

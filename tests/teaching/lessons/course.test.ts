@@ -30,7 +30,10 @@ it.each(classes)('$id fills 50 minutes, asks before it shows, and ends with home
   expect(minutes).toBe(50);
   expect(shown.map(({ prediction }) => prediction !== undefined)).toEqual([true, true, true, true]);
   expect(steps.slice(0, taught.length)).toEqual(taught);
-  for (const { title, explain } of steps.slice(taught.length)) expect(explain, title).toBeTruthy();
+  for (const { title, explain, notes } of steps.slice(taught.length)) {
+    expect(explain, title).toBeTruthy();
+    expect(notes, title).toContain('A good answer: ');
+  }
 });
 
 describe('the work on a class', () => {

@@ -160,7 +160,8 @@ export const architectureClass = buildClass({
           'The best size is just large enough to keep the lock busy. Each further server only lengthens its turns.',
         solution: { set: { agents: 28 } },
       },
-      explain: 'What limits a cluster that is too small, and what limits one that is too large?',
+      explain: 'If the updates were free, how many requests would 64 servers complete, and why?',
+      modelAnswer: 'About 500 a second. The servers could do 640, but a turn at the lock takes 2 ms.',
       notes:
         'From 24 to 32 servers solve it. With 16 there are too few to do the work, and with 40 the lock is too slow.',
     },
@@ -168,9 +169,11 @@ export const architectureClass = buildClass({
       id: 'bug',
       ...reuse(services, 4, {
         text: 'Memory is plentiful here. The third of three services is optional, like reviews in a shop: a request succeeds without it. But 5% of the calls to it crash the machine that runs it.',
-        notes: 'Look for isolation: it helps only if callers can do without the service that failed.',
+        notes: undefined,
       }),
-      explain: 'Why does that design fail more? What would change if the third service were required?',
+      explain: 'What would change if the third service were required, and why?',
+      modelAnswer:
+        'Its crashes would fail requests in both designs. Isolation helps if callers can do without it.',
     },
   ],
   modelAnswer:

@@ -12,6 +12,9 @@ const ROUTINE =
 /** Progress and result files know a step by its id. */
 type ClassStep = Step & { id: string };
 
+/** The student reads the step's explanation before writing, so the prompt has to ask for something beyond it. */
+type HomeworkStep = ClassStep & { explain: string; modelAnswer: string };
+
 interface ClassPlan {
   /** Its place in the course, from 1. */
   number: number;
@@ -24,7 +27,7 @@ interface ClassPlan {
   demonstrations: readonly (ClassStep & { minutes: number })[];
   /** Its options are versions of the claim. */
   verdict: Pick<Prediction, 'options' | 'answer' | 'explanation'> & { notes: string };
-  homework: readonly (ClassStep & { explain: string })[];
+  homework: readonly HomeworkStep[];
   /** What a good rewritten claim says. */
   modelAnswer: string;
   takeaway: string;
@@ -48,6 +51,11 @@ export function reuse({ lesson }: BuiltInLesson, number: number, changes: StepCh
     ...(playground && { playground: { ...playground, display, view: { ...playground.view, ...view } } }),
   };
 }
+
+const withMarking = ({ modelAnswer, notes = '', ...step }: HomeworkStep): Step => ({
+  ...step,
+  notes: `${notes} A good answer: ${modelAnswer}`.trim(),
+});
 
 export function buildClass(plan: ClassPlan): BuiltInLesson {
   const { number, keywords, goal, claim, takeaway, sources } = plan;
@@ -77,7 +85,7 @@ export function buildClass(plan: ClassPlan): BuiltInLesson {
     title: 'The claim, in your words',
     text: `Here is the claim once more: ${claim.words}. Take your homework into account too.`,
     explain: 'Rewrite the claim so that it holds. Which run shows that?',
-    notes: `A good answer: ${plan.modelAnswer}`,
+    modelAnswer: plan.modelAnswer,
   };
   return {
     id,
@@ -88,7 +96,10 @@ export function buildClass(plan: ClassPlan): BuiltInLesson {
       goal,
       minutes: taught.reduce((sum, { minutes }) => sum + minutes, 0),
       notes: `${plan.preparation} ${ROUTINE}`,
-      steps: [...taught.map((step) => ({ ...step, inClass: true })), ...plan.homework, rewrite],
+      steps: [
+        ...taught.map((step) => ({ ...step, inClass: true })),
+        ...[...plan.homework, rewrite].map(withMarking),
+      ],
       takeaway,
       sources,
     },

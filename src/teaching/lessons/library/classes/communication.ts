@@ -145,7 +145,7 @@ export const communicationClass = buildClass({
     ],
     answer: 2,
     explanation:
-      'No run grew exponentially. All-to-all and PBFT quadrupled their messages when the group doubled, and a hub only doubled them. Gossip told ten times the agents in a few more seconds.',
+      'In no run did the messages grow exponentially. All-to-all and PBFT quadrupled their messages when the group doubled, and a hub only doubled them. Gossip told ten times the agents in a few more seconds.',
     notes:
       'Compare with the first vote. Quadratic is still bad: ask for the messages of 1,000 agents, all-to-all (999,000) and through a hub (1,998).',
   },
@@ -153,7 +153,9 @@ export const communicationClass = buildClass({
     {
       id: 'frugal',
       ...reuse(gossip, 5),
-      explain: 'Why does your setting meet both goals? Where do gossip’s messages go to waste?',
+      explain:
+        'To reach ten times the agents, how much more time and how many more messages would gossip need? Why?',
+      modelAnswer: 'A few more rounds, but about ten times the messages, since each agent must be told.',
     },
     {
       id: 'quorum',
@@ -177,8 +179,8 @@ export const communicationClass = buildClass({
         solution: { commands: [0, 1, 2, 3].map((agent) => ({ time: 0.6, do: 'crash', agent })) },
       },
       explain: 'Why is that the fewest? Would an eighth server let the cluster survive more crashes?',
-      notes:
-        'Four crashes stop it and three do not, because a quorum is four. Among eight servers it is five, so four crashes still stop them.',
+      modelAnswer: 'The quorum is four. Among eight servers it is five, so four crashes still stop them.',
+      notes: 'Four crashes stop it and three do not.',
     },
   ],
   modelAnswer:

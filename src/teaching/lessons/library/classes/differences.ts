@@ -114,7 +114,10 @@ export const differencesClass = buildClass({
     {
       id: 'threshold',
       ...reuse(trust, 5),
-      explain: 'What goes wrong if the threshold is too low, and what if it is too high?',
+      explain:
+        'Name a job for which you would raise the threshold, and one for which you would lower it. Why?',
+      modelAnswer:
+        'Raise it where a wrong answer is costly, as in medicine. Lower it where workers are scarce and errors cheap.',
     },
   ],
   modelAnswer:

@@ -50,7 +50,7 @@ export const failuresClass = buildClass({
         outcome: 'All three now answer nearly every request. Quick repair is a defence too.',
       },
       notes:
-        'An agent is up for 30 s in 32. Have the room raise that to the power of 25: all are up only 20% of the time. A few more requests succeed, because they can wait a second.',
+        'An agent is up for 30 s in 32. Have the room raise that to the power of 25: all are up only 20% of the time. More requests than that succeed, because they can wait a second.',
     },
     {
       id: 'voters',
@@ -110,7 +110,7 @@ export const failuresClass = buildClass({
   ],
   verdict: {
     options: [
-      'Redundancy protects against independent failures',
+      'Redundancy protects if copies can be spared and fail independently',
       'Redundancy protects against any failure, if there are enough copies',
       'Redundancy protects best when every copy must confirm',
       'Redundancy never pays, because more parts fail more often',
@@ -124,7 +124,9 @@ export const failuresClass = buildClass({
     {
       id: 'fragments',
       ...reuse(robustness, 4),
-      explain: 'Why does your code need fewer bytes than plain copies for the same protection?',
+      explain: 'Suppose that a link drops everything for seconds at a time. Would your code still help? Why?',
+      modelAnswer:
+        'Hardly. An update’s fragments would be lost together, and a code needs independent losses.',
     },
   ],
   modelAnswer:

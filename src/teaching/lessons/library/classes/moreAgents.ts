@@ -89,7 +89,8 @@ export const moreAgentsClass = buildClass({
     {
       id: 'size',
       ...reuse(teams, 5),
-      explain: 'Why does a smaller team miss one goal, and a much larger team the other?',
+      explain: 'If the deadline were twice as long, which team would you choose, and why?',
+      modelAnswer: 'A smaller one. Each worker then finishes more parts in time, and each costs tokens.',
     },
   ],
   modelAnswer:

@@ -131,7 +131,7 @@ export const sharingClass = buildClass({
       'Sharing helps whenever the group is large enough',
       'Sharing rewards helps, but sharing experience does not',
       'Sharing only adds messages, and never helps',
-      'Sharing helps if all face the same problem',
+      'Sharing experience helps if all face the same problem',
     ],
     answer: 3,
     explanation:
@@ -142,15 +142,16 @@ export const sharingClass = buildClass({
     {
       id: 'interval',
       ...reuse(learning, 3),
-      explain:
-        'Why can the agents share so much less often? What goes wrong if they share more rarely still?',
+      explain: 'If the maze kept changing, would you share more often or less often? Why?',
+      modelAnswer: 'More often. Each exchange would then carry news, and old values would mislead.',
     },
     {
       id: 'federated',
       ...reuse(learning, 5, {
-        notes: 'Look for the recommenders: in both runs, what one learner finds is not true for the others.',
+        notes: undefined,
       }),
-      explain: 'Why does that split learn faster? Which run from the class does this resemble?',
+      explain: 'Which run from the class does “Uneven data” resemble, and why?',
+      modelAnswer: 'The recommenders. In both, one learner’s data is unlike that of the others.',
     },
   ],
   modelAnswer:
