@@ -1,5 +1,6 @@
 /** Restores the keyboard focus when its element is removed, as the browser would otherwise reset it to the page's top. */
 import { bringIntoView } from './hostPage.ts';
+import { presentingStore } from './store/presentation.ts';
 import { routeStore } from './store/route.ts';
 
 /** Panels and notices that hold the focus when the user closes them. */
@@ -56,6 +57,7 @@ function readFocus() {
     heading,
     title: heading?.textContent,
     visit: routeStore.getState().visit,
+    isPresenting: presentingStore.getState(),
   };
 }
 
@@ -83,7 +85,9 @@ export function manageFocus(root: Element): () => void {
     if (!document.hasFocus()) return;
     const heading = findHeading();
     if (!heading) return;
-    const isNewPage = heading !== last.heading || heading.textContent !== last.title;
+    // The control nearest to Present would take the arrow keys or Space, which a presenter needs.
+    const hasBegunPresenting = presentingStore.getState() && !last.isPresenting;
+    const isNewPage = hasBegunPresenting || heading !== last.heading || heading.textContent !== last.title;
     const hasClosedPanel = isLost && last.isClosable;
     // After a navigation, the old page stays until the new one has loaded. A later mutation will bring that.
     if (hasNavigated && !isNewPage && !hasClosedPanel) return;

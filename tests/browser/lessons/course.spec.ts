@@ -15,6 +15,17 @@ test('the notes of each class print on two pages', async ({ lab, page }) => {
   }
 });
 
+test('a class is presented by keyboard, up to its homework’s QR code', async ({ app, lab, page }) => {
+  await lab.open('lessons/class-3');
+  await app.button('Present').press('Enter');
+  await expect(app.stepTitle).toBeFocused();
+  const steps = app.picker('Lesson step');
+  await steps.focus();
+  await steps.selectOption({ label: '7 of 9: Fast and frugal' });
+  await page.keyboard.press('q');
+  await expect(page.getByRole('dialog', { name: 'Open this on your device' })).toBeVisible();
+});
+
 test('a reason written on a phone reaches Class results', async ({ app, lab, page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await lab.open('lessons');

@@ -1,5 +1,6 @@
 import { useEffect, useEffectEvent } from 'react';
 import { readKey, readModifiers } from '../store/keys.ts';
+import { presentingStore } from '../store/presentation.ts';
 import { allowsSingleKeys } from '../store/singleKeys.ts';
 
 const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
@@ -8,7 +9,7 @@ const TAKES_TEXT = 'textarea, input:not([type=range], [type=checkbox])';
  * applies.
  */
 const HAS_NO_DRAFT = '[data-draft=false]';
-const TAKES_SPACE = 'button, summary, input[type=checkbox]';
+const TAKES_SPACE = 'button, select, summary, input[type=checkbox]';
 
 const hasModifier = (event: KeyboardEvent): boolean => readModifiers(event).hasMod;
 
@@ -23,7 +24,9 @@ function isNeededElsewhere(event: KeyboardEvent): boolean {
   const name = shortcutName(event);
   const isInside = (selector: string): boolean =>
     event.target instanceof Element && event.target.closest(selector) !== null;
-  if (isInside('dialog') || (!hasModifier(event) && isInside('select'))) return true;
+  // A list keeps the focus once a presenter has picked a step from it, and must not swallow Q, B or F5.
+  const list = presentingStore.getState() ? 'option' : 'select';
+  if (isInside('dialog') || (!hasModifier(event) && isInside(list))) return true;
   // A text field has no use for Ctrl+O and Ctrl+S, and the browser would apply them to the web page.
   const isFileKey = name === 'mod+o' || name === 'mod+s';
   const isUndoKey = name === 'mod+z' || name === 'mod+shift+z';
