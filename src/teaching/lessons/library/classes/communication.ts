@@ -67,7 +67,7 @@ export const communicationClass = buildClass({
         outcome: 'All-to-all quadruples to 4,032. The hub only doubles, to 126.',
       },
       notes:
-        'Whoever believes the claim must choose C. Derive n(n − 1) and 2(n − 1), and have the room compute both for 64 before the action. Ask what the hub costs: the news takes twice as long, and everything depends on one agent.',
+        'Whoever believes the claim must choose C. Derive n(n − 1) and 2(n − 1), and have the room compute both for 64, exactly, before the action. Ask what the hub costs: the news takes twice as long, and everything depends on one agent.',
     },
     {
       id: 'gossip',

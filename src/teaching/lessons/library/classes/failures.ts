@@ -93,6 +93,7 @@ export const failuresClass = buildClass({
           prompt: 'Without healing, how many of the 80 stay connected in one piece?',
           options: ['Nearly all', 'About two thirds', 'Fewer than half'],
           answer: 2,
+          picture: 'compare',
           explanation:
             'The spare paths ran through the same few hubs, so they failed together. With “Self-healing”, the survivors soon notice the crashes, and form new links.',
         },
