@@ -146,6 +146,7 @@ export const architectureClass = buildClass({
       text: 'The engineers have cut each turn at the lock to 2 ms, and each update to 0.1 ms. A request still takes 100 ms. Choose the number of “Agents” that completes at least 190 requests a second.',
       ...fromExample('how-far', {
         changes: { agents: 64, ...pool(0.02, 0.001) },
+        label: 'Cluster',
         views: ['environment', 'charts'],
         controls: ['agents'],
         view: { ...throughput.view, start: 4, pace: 4, scaling: { tile: false } },

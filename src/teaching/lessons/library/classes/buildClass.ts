@@ -7,7 +7,7 @@ import type { BuiltInLesson, Prediction, Step } from '../../lesson.ts';
 const VOTE_MINUTES = 5;
 
 const ROUTINE =
-  'Open the lesson and press Present. In each demonstration, let the room vote, persuade a neighbour and vote again. Press Page Down to run it, again for its action, and again to move on. End at the first homework step, where Q shows its QR code and Share has its link.';
+  'Open the lesson and press Present. In each demonstration, let the room vote, persuade a neighbour and vote again. Press Page Down to run it, again for its action, and again to move on. End at the first homework step, where Q shows its QR code. After Exit, Share has a link.';
 
 /** Progress and result files know a step by its id. */
 type ClassStep = Step & { id: string };
