@@ -124,6 +124,8 @@ export interface SpanRecord extends SpanContent {
   /** `usage.input` is known to leave out the cache counts. */
   cacheBeside?: boolean;
   isEmbedding?: boolean;
+  /** Retrieves the response of an earlier model call, which has the same `callId`. */
+  isFetch?: boolean;
   /** Recorded by a client or server of the Model Context Protocol. */
   isMcp?: boolean;
   /** The provider's id of the request or tool call. */

@@ -55,7 +55,8 @@ export function withTotal(usage: Usage | undefined, total: unknown): Usage | und
 
 /** Notes the service tier in `usage`, unless it is the standard one. */
 export function setTier(usage: Usage, tier: unknown): void {
-  if (typeof tier === 'string' && /^(?:priority|fast|flex|batch|scale)$/.test(tier)) usage.tier = tier;
+  if (typeof tier === 'string' && /^(?:priority|fast|ultrafast|flex|batch|scale)$/.test(tier))
+    usage.tier = tier;
 }
 
 export const cachedTokens = ({ cacheRead, cacheWrite }: Usage): number =>

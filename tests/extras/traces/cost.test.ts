@@ -144,3 +144,50 @@ it('prices each call on its own date', () => {
   const calls = [yearAgo, 0].map((time) => span(`s${time}`, time, time + 1, callOf('o3', 1e4, 0)));
   expect(readSpans(...calls).totals.cost.dollars).toBeCloseTo(0.1 + 0.02, 10);
 });
+
+it('prices the tier that answered, whichever was requested', () => {
+  const dollars = (tiers: object) =>
+    readSpans(span('1', 0, 1, { ...callOf('gpt-5'), ...tiers })).totals.cost.dollars;
+  const requested = { 'gen_ai.request.service_tier': 'priority' };
+  expect(dollars({ 'gen_ai.response.service_tier': 'priority' })).toBeCloseTo(0.045, 10);
+  expect(dollars(requested)).toBeCloseTo(0.045, 10);
+  expect(dollars({ ...requested, 'gen_ai.response.service_tier': 'default' })).toBeCloseTo(0.0225, 10);
+});
+
+it('prices Claude’s fast mode', () => {
+  expect(listPrice({ model: 'claude-opus-4-8', tier: 'fast' })).toMatchObject({ input: 10, output: 50 });
+});
+
+const withoutUsage = { 'gen_ai.operation.name': 'chat', 'gen_ai.request.model': 'gpt-5' };
+
+it('gives a background call the usage of its last fetch, once', () => {
+  const fetchOf = (id: string, output: number) => ({
+    ...callOf('gpt-5', 1e4, output),
+    'gen_ai.operation.name': 'fetch_response',
+    'gen_ai.response.id': id,
+  });
+  const { totals, warnings } = readSpans(
+    span('a', 0, 9, agent('a')),
+    span('a/1', 0, 1, { ...withoutUsage, 'gen_ai.response.id': 'mine' }),
+    span('a/2', 2, 3, fetchOf('mine', 10)),
+    span('a/3', 4, 5, fetchOf('mine', 1e3)),
+    span('a/4', 6, 7, fetchOf('of an earlier run', 500)),
+  );
+  expect(totals).toMatchObject({ llmCalls: 1, outputTokens: 1e3, outputIsLowerBound: false });
+  expect(totals.cost.dollars).toBeCloseTo(0.0225, 10);
+  expect(warnings).toBe('');
+});
+
+it.each([withoutUsage, callOf('gpt-5')])(
+  'neither charges for a cached reply nor misses its tokens',
+  (reply) => {
+    const { totals, warnings } = readSpans(
+      span('a', 0, 2, agent('a')),
+      span('a/1', 0, 1, callOf('gpt-5')),
+      span('a/2', 1, 2, { ...reply, 'gen_ai.response.cached': 'true' }),
+    );
+    expect(totals).toMatchObject({ llmCalls: 1, outputIsLowerBound: false });
+    expect(totals.cost.dollars).toBeCloseTo(0.0225, 10);
+    expect(warnings).toBe('');
+  },
+);

@@ -117,7 +117,8 @@ function findPrices(query: PriceQuery): ModelPrice | undefined {
     calcPrice({}, match.model.id, { provider: only, timestamp, priceContext })?.model_price;
   if (!tier) return pricesIn();
   // The table answers with the standard prices for a tier that it lacks, although that may cost several times as much.
-  const prices = pricesIn({ [tier === 'batch' ? 'processing' : 'service_tier']: tier });
+  // It lists a tier under the name of the provider's own option, and ignores the other names.
+  const prices = pricesIn({ service_tier: tier, processing: tier, speed: tier });
   return JSON.stringify(prices) === JSON.stringify(pricesIn()) ? undefined : prices;
 }
 

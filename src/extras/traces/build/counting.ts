@@ -122,6 +122,20 @@ export function unwrapNestedTools({ spans, records }: SpanTree): void {
   }
 }
 
+/** A background call returns before it has a usage, which is recorded by each span that later fetches its response. */
+export function mergeFetches({ spans, records }: SpanTree, byStart: readonly number[]): void {
+  const fetches = byStart.filter((index) => records[index].isFetch && records[index].callId);
+  if (fetches.length === 0) return;
+  const calls = new Map(
+    spans.flatMap((span, index) => (span.kind === 'llm' ? [[records[index].callId, span]] : [])),
+  );
+  // The last fetch has the final counts.
+  for (const index of fetches.toReversed()) {
+    const call = calls.get(records[index].callId);
+    if (call) mergeInto(call, spans[index]);
+  }
+}
+
 function haveSameEndAndUsage(a: Span | SpanRecord, b: Span | SpanRecord): boolean {
   if (Math.abs(a.end - b.end) > SAME_CALL_SECONDS) return false;
   return !a.usage || !b.usage || (a.usage.input === b.usage.input && a.usage.output === b.usage.output);

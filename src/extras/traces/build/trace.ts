@@ -7,7 +7,13 @@ import { asLabel } from '../values.ts';
 import type { Warnings } from '../warnings.ts';
 import { addAgentSpans } from './agentSpans.ts';
 import { correctClockSkew } from './clocks.ts';
-import { markUnrecordedTools, mergeTwinCalls, unwrapNestedCalls, unwrapNestedTools } from './counting.ts';
+import {
+  markUnrecordedTools,
+  mergeFetches,
+  mergeTwinCalls,
+  unwrapNestedCalls,
+  unwrapNestedTools,
+} from './counting.ts';
 import { findHandoffs } from './handoffs.ts';
 import { findInvocations } from './invocations.ts';
 import { collectLabels } from './labels.ts';
@@ -54,6 +60,7 @@ export function buildTrace(
   const starts = new Float64Array(spans.map(({ start }) => start));
   const byStart = spans.map((_, index) => index).toSorted((a, b) => starts[a] - starts[b]);
   // Count each call, token and dollar once.
+  mergeFetches(tree, byStart);
   unwrapNestedCalls(tree);
   mergeTwinCalls(tree, byStart, agents.owners, warnings);
   dropRepeatedUsage(spans);

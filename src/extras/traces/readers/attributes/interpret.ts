@@ -191,7 +191,10 @@ export function interpretSpan(
   attributes: SpanAttributes,
   containerKind?: SpanKind,
 ): SpanRecord {
-  const kind = statedKind(header.name, attributes) ?? containerKind ?? guessKind(header.name, attributes);
+  const typed = statedKind(header.name, attributes) ?? containerKind ?? guessKind(header.name, attributes);
+  // A reply from a cache takes time, but no model ran.
+  const isCached = typed === 'llm' && String(attributes.get('isCached')) === 'true';
+  const kind = isCached ? 'other' : typed;
   const method = attributes.get('mcpMethod');
   // Every field is listed so that all records have one shape, which keeps later passes fast.
   const span: SpanRecord = {
@@ -219,8 +222,11 @@ export function interpretSpan(
       attributes.text('vercelOperation') ?? attributes.text('exportedOperation') ?? header.name,
     ),
     isEmbedding: kind === 'other' && isEmbedding(header.name, attributes),
+    isFetch: attributes.get('kind') === 'fetch_response',
     isWork:
-      kind === 'other' && WORK_KIND.test(attributes.text('kind') ?? attributes.text('vercelOperation') ?? ''),
+      isCached ||
+      (kind === 'other' &&
+        WORK_KIND.test(attributes.text('kind') ?? attributes.text('vercelOperation') ?? '')),
     isMcp: method !== undefined,
     graphTask: readGraphTask(attributes),
     requestsTool: false,

@@ -208,9 +208,12 @@ export const CALL_FIELDS = {
     'gen_ai.usage.details.output_audio_tokens',
     'llm.token_count.completion_details.audio',
   ],
+  isCached: ['gen_ai.response.cached'],
   tier: [
+    'gen_ai.response.service_tier',
     'openai.response.service_tier',
     'gen_ai.openai.response.service_tier',
+    'gen_ai.request.service_tier',
     'openai.request.service_tier',
   ],
   usageBuckets: ['langfuse.observation.usage_details'],
