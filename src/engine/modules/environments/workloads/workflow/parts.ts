@@ -5,6 +5,8 @@ export interface Part {
   isWrong: boolean;
   /** The nodes that have approved it, and so do not judge it again. */
   approvedBy: number[];
+  /** For a separate task: the part of the previous step that it was made from. */
+  source?: Part;
 }
 
 /** What a node was given before it began on a result. Rework starts from there. */
@@ -31,7 +33,11 @@ export interface Result {
   isSentBack: boolean;
 }
 
-export const createPart = (isWrong: boolean): Part => ({ isWrong, approvedBy: [] });
+export const createPart = (isWrong: boolean, source?: Part): Part => ({ isWrong, approvedBy: [], source });
+
+/** Whether a part is `earlier`, or the same task some steps later. */
+export const stemsFrom = (part: Part | undefined, earlier: Part): boolean =>
+  part !== undefined && (part === earlier || stemsFrom(part.source, earlier));
 
 /** Of alternatives that no check has chosen from, the first counts. */
 export const isWrong = ({ work, parts }: Result): boolean =>

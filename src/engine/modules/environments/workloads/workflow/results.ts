@@ -16,6 +16,7 @@ import {
   merge,
   type Part,
   type Result,
+  stemsFrom,
 } from './parts.ts';
 import type { Plan, PlannedBranch } from './plan.ts';
 
@@ -123,6 +124,21 @@ export class Results {
     return input.isSentBack ? input.given : { wrongInputs: listWrongTasks(input), makers: input.makers };
   }
 
+  /** By copy: the part that rework leaves as it is, if any. `redoesTasks` says that this is a retry of separate tasks. */
+  private findKeptParts(node: number, input: Result, redoesTasks: boolean): (Part | undefined)[] {
+    const { parts, rejected, isSentBack, maker, work } = input;
+    if (isSentBack && maker === node && (work === 'each' || work === 'total'))
+      return parts.map((part) => (rejected.includes(part) ? undefined : part));
+    const own = this.latest[node]?.parts;
+    if (!redoesTasks || !own) return [];
+    // Where the rejection arrives, the approved tasks stay. In the steps after that, those with the same input do.
+    const stays = (part: Part, copy: number): boolean =>
+      isSentBack
+        ? stemsFrom(parts[copy], part) && !rejected.includes(parts[copy])
+        : part.source !== undefined && part.source === parts[copy];
+    return own.every(stays) ? [] : own.map((part, copy) => (stays(part, copy) ? part : undefined));
+  }
+
   private make(node: number, accuracy: Rate, input: Result, copies: number): Verdict {
     const { written } = this.plan.nodes[node];
     const { work = 'each' } = written;
@@ -133,12 +149,11 @@ export class Results {
     const isContinued = earlier.includes(node) && !given.makers.includes(node);
     const hasWrongInput = wrongInputs.includes(true);
     const isPaired = hasOwnTasks(work, copies, this.settings) && wrongInputs.length === copies;
-    const keepsParts = input.isSentBack && input.maker === node && (work === 'each' || work === 'total');
-    const running: number[] = [];
-    for (let copy = 0; copy < copies; copy++)
-      if (!keepsParts || input.rejected.includes(input.parts[copy])) running.push(copy);
     const lastVisit = this.visited.lastIndexOf(node);
     const isRetry = input.sentBackBy.some((sender) => sender > lastVisit);
+    const kept = this.findKeptParts(node, input, isRetry && hasOwnTasks(work, copies, this.settings));
+    const running: number[] = [];
+    for (let copy = 0; copy < copies; copy++) if (!kept[copy]) running.push(copy);
     const errors = this.errors.draw({
       node,
       accuracy: this.rateAt(node, accuracy),
@@ -149,10 +164,12 @@ export class Results {
       isContinued,
     });
     const made = new Map<number, boolean>();
-    let parts = keepsParts ? input.parts.slice() : [];
-    for (const copy of running) {
-      parts[copy] = createPart((isPaired ? wrongInputs[copy] : hasWrongInput) || errors[made.size]);
-      made.set(copy, parts[copy].isWrong);
+    let parts: Part[] = [];
+    for (let copy = 0; copy < copies; copy++) {
+      const source = input.isSentBack ? this.latest[node]?.parts[copy]?.source : input.parts[copy];
+      const isSpoiled = isPaired ? wrongInputs[copy] : hasWrongInput;
+      parts[copy] = kept[copy] ?? createPart(isSpoiled || errors[made.size], isPaired ? source : undefined);
+      if (!kept[copy]) made.set(copy, parts[copy].isWrong);
     }
     if (hasSeparateTasks(written)) this.tasks = parts;
     if (work === 'vote')

@@ -91,6 +91,24 @@ describe('separate tasks', () => {
     expect(shareRight(simulate(twoSteps, { width: 20, correlation: 0.5 }, 1000))).toBeCloseTo(0.72, 2);
   });
 
+  it('go back several steps one by one, unless a step between has joined them', () => {
+    const review = { check: perfect, next: backTo('a', 1) };
+    const runs = simulate(
+      workflowOf({ a: step(0.8, 'b'), b: step(1, 'review'), review }),
+      { width: 20 },
+      500,
+    );
+    for (const { visits } of runs.filter((run) => run.visits.length > 4)) {
+      const rejects = visits[3].verdict?.rejects;
+      expect([visits[4].copies, visits[5].copies]).toEqual([rejects, rejects]);
+    }
+    expect(shareRight(runs)).toBeCloseTo(0.8 + 0.2 * 0.5 * 0.8, 2);
+    const join = { accuracy: 1, next: to('b') };
+    const joined = workflowOf({ a: step(0.5, 'join'), join, b: step(0.5, 'review'), review });
+    const [{ visits }] = simulate(joined, { width: 20 }, 1);
+    expect(visits.slice(5, 8).map(({ copies }) => copies)).toEqual([20, 1, 20]);
+  });
+
   it('are reported with the cost of each that is right', () => {
     const tasks = workflowOf({ a: { ...step(0.75, 'end'), output: 1e6, seconds: 1 } });
     const world = openWorld(scenarioOf(tasks, 20, { limit: 262, outputPrice: 3 }));
