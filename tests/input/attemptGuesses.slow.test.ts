@@ -258,7 +258,7 @@ describe('rows that are no fair attempts', () => {
     [
       { task: `${task} d`, correct: '0 1 0 0 0 1 1' },
       'a- b- c- d+',
-      'Tasks were only attempted again after a failure or a rejection, so first attempts alone give the accuracy. Retries: 3.',
+      'Tasks were attempted again after a failure or a rejection, so first attempts alone give the accuracy. Retries: 3.',
     ],
     [{ task: `${task} d`, correct: '0 1 0 0 0 1 0' }, 'a- a+ b- b- c- c+ d-', ''],
     [{ task: `${task} d`, correct: '1 1 0 0 0 1 1' }, 'a+ a+ b- b- c- c+ d+', ''],

@@ -3,7 +3,7 @@ import { formatScore } from './describe.ts';
 import type { MeasuredRate, MeasuredRates } from './rates.ts';
 
 export const NO_RETRIES =
-  'These attempts are no retries, so they give no rates for a workflow. In a log of retries, some tasks have one attempt, and a further one follows only a wrong attempt, or a rejection in a column “verdict”.';
+  'These attempts are no retries, so they give no rates for a workflow. In a log of retries, some tasks pass at once, at least three have further attempts, and those follow a wrong attempt, or a rejection in a column “verdict”.';
 
 const formatFraction = (share: number): string => formatScore(100 * share);
 const formatFactor = (factor: number): string => `${factor.toFixed(2)}×`;

@@ -16,7 +16,8 @@ import { findStatedAnswer, isCutOff, isNoAnswerMarker, normalizeAnswer } from '.
 import { createGrader, isErrorMark, isUnmarked, listFailureKinds } from './marks.ts';
 import { isAverageName, isCrashName, isErrorName } from './columnKinds.ts';
 import type { AttemptColumns, AttemptRole } from './names.ts';
-import { dropReruns, separateRetries } from './repeats.ts';
+import { dropReruns } from './repeats.ts';
+import { readNumbers, separateRetries } from './retries.ts';
 import { readRejection } from './verdicts.ts';
 
 /** A column such as "accuracy" holds averages if more than this share of its values lie between 0 and 1. */
@@ -248,13 +249,7 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     }),
   );
   dropNoAnswerMarkers(all, report);
-  const counter = at.repeat.findLast((column) => rows.every(({ cells }) => isNumeric(cells[column] ?? '')));
-  const numbers = rows.map(({ cells }, i) => (counter === undefined ? i : Number(cells[counter])));
-  const { attempts, retries } = separateRetries(all, numbers);
-  if (retries.length > 0)
-    report.warnings.push(
-      `Tasks were only attempted again after a failure or a rejection, so first attempts alone give the accuracy. Retries: ${retries.length}.`,
-    );
+  const { attempts, retries } = separateRetries(all, readNumbers(table.names, rows, at.repeat), report);
   const wrongRows = rows.filter((_, i) => grades[i] === 0);
   const warnings = [
     ...describeComparison(layout, rows),

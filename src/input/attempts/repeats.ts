@@ -1,5 +1,5 @@
-/** Leaves out the rows that are no independent attempts: later rounds of a debate, reruns and retries. */
-import { group as groupBy, max, sort } from 'd3';
+/** Leaves out the rows that are no independent attempts: later rounds of a debate, and reruns. */
+import { max } from 'd3';
 import { columnKey, type TextRow } from '../delimited.ts';
 import { countOf, type ImportReport, quote, reportSkipped } from '../report.ts';
 import { type CellTable, cellsOf, withColumn } from '../tables/cells.ts';
@@ -8,9 +8,6 @@ import type { Design } from './design.ts';
 import { ColumnFinder, type Doubt, findRepeatColumns } from './finder.ts';
 import { profileMarks } from './marks.ts';
 import { ADDED, leafOf } from './names.ts';
-
-/** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
-const MIN_RETRIED_TASKS = 3;
 
 /** As in "attempts", "num_retries" or "retry_count". */
 const TRY_COUNT_NAME = /^(?:n|num|total)?(?:attempts?|(?:re)?tr(?:y|ies))(?:count|used)?$/;
@@ -64,40 +61,6 @@ export function dropReruns(
     'The last of each counts.',
   );
   return rows.filter((row) => kept.has(row));
-}
-
-interface Outcome {
-  task: string;
-  model?: string;
-  correct: boolean;
-  isRejected?: boolean;
-}
-
-/** Whether no task was attempted again after a success, while several were after a failure. A verdict overrules a mark. */
-function stopsAtFirstSuccess(byTask: readonly Outcome[][]): boolean {
-  const passes = ({ correct, isRejected = !correct }: Outcome): boolean => !isRejected;
-  return (
-    byTask.every((attempts) => !attempts.slice(0, -1).some(passes)) &&
-    byTask.some((attempts) => attempts.length === 1 && passes(attempts[0])) &&
-    byTask.filter((attempts) => attempts.length > 1).length >= MIN_RETRIED_TASKS
-  );
-}
-
-/**
- * If a model's attempts always end at the first success, only each task's first attempt is a fair sample, and the
- * others are retries. `numbers` order the attempts at a task.
- */
-export function separateRetries<T extends Outcome>(
-  all: readonly T[],
-  numbers: readonly number[],
-): { attempts: T[]; retries: T[] } {
-  const ordered = sort(all.keys(), (i) => numbers[i]).map((i) => all[i]);
-  const retries = [...groupBy(ordered, ({ model }) => model).values()].flatMap((ofModel) => {
-    const byTask = [...groupBy(ofModel, ({ task }) => task).values()];
-    return stopsAtFirstSuccess(byTask) ? byTask.flatMap((ofTask) => ofTask.slice(1)) : [];
-  });
-  const isRetry = new Set(retries);
-  return { attempts: all.filter((attempt) => !isRetry.has(attempt)), retries };
 }
 
 /**

@@ -7,7 +7,7 @@ import { isUnmarked, parseGrade, profileMarks } from './marks.ts';
 
 const APPROVAL = /^(?:approved?|accept(?:ed)?|lgtm)$/i;
 const REJECTION =
-  /^(?:reject(?:ed)?|revise|retry|(?:needs|request)[ _](?:revision|changes|work)|changes[ _]requested)$/i;
+  /^(?:reject(?:ed)?|denied|declined|revise|retry|(?:needs|request)[ _](?:revision|changes|work)|changes[ _]requested)$/i;
 
 /** Whether a cell rejects, or undefined if it is no verdict. In a column such as "rejected", "yes" does. */
 function parseRejection(cell: string, name: string): boolean | undefined {

@@ -69,10 +69,35 @@ describe('a log with verdicts', () => {
     ['with a flag for rejections', 'task,attempt,correct,is_rejected', rowsOf(counts, ['0', '1'])],
     ['in other words', 'task,attempt,correct,review_decision', rowsOf(counts, ['Accept', 'Revise'])],
     ['without numbers', 'task,correct,verdict', withoutColumn(rows, 1)],
+    ['without numbers, newest first', 'task,correct,verdict', withoutColumn(rows, 1).toReversed()],
   ])('is read the same %s', (_, header, other) => {
     expect(holdsAttempts(tableOf(header, other))).toBe(true);
     expect(ratesOf(header, other)).toEqual(ratesOf(HEADER, rows));
     expect(reportOf(header, other).warnings).toHaveLength(1);
+  });
+
+  it('is ordered by a column of rounds', () => {
+    expect(ratesOf('task,round,correct,verdict', rows.toReversed())).toEqual(ratesOf(HEADER, rows));
+  });
+
+  it('keeps its rates if approved work was run again, or the verdicts are missing', () => {
+    const { accuracy, retrySuccess } = ratesOf(HEADER, rows);
+    expect(ratesOf(HEADER, [...rows, 't0-0,2,1,approved'])).toMatchObject({ accuracy, retrySuccess });
+    expect(ratesOf('task,attempt,correct', withoutColumn(rows, 3))).toMatchObject({ accuracy, retrySuccess });
+  });
+
+  it('takes no retry for a first attempt, if that has no mark', () => {
+    const unmarked = [...rows, 'x,1,,rejected', 'x,2,1,approved'];
+    expect(ratesOf(HEADER, unmarked)).toEqual(ratesOf(HEADER, rows));
+    expect(reportOf(HEADER, unmarked).warnings.join()).toContain('Left out 1 task without a result');
+  });
+
+  it('gives no accuracy to a model that only takes over failed tasks', () => {
+    const escalated = rows.map((row) => `${row},${row.split(',')[1] === '3' ? 'strong' : 'cheap'}`);
+    const { models, warnings } = reportOf(`${HEADER},model`, escalated);
+    expect(models.map(({ model }) => model)).toEqual(['cheap']);
+    expect(models[0].rates?.retrySuccess).toEqual(ratesOf(HEADER, rows).retrySuccess);
+    expect(warnings.join()).toContain('Left out 24 later attempts after another model took over');
   });
 
   it('is refused without marks, or with a verdict that cannot be read', () => {
@@ -97,6 +122,11 @@ it.each([
 it('takes no rates from tasks that were repeated whatever their result', () => {
   const [{ rates, parameters }] = reportOf(HEADER, rowsOf({ rr: 5, Wr: 3, rW: 3 })).models;
   expect([rates, parameters.retrySuccess]).toEqual([null, null]);
+});
+
+it('takes no rates from an evaluation that repeated only some of its tasks', () => {
+  const rows = withoutColumn(rowsOf({ r: 30, w: 20, rrw: 3, wrw: 3, wwr: 2 }), 3);
+  expect(reportOf('task,attempt,correct', rows).models[0].rates).toBeNull();
 });
 
 it('predicts the exact success of one worker under a reviewer', () => {

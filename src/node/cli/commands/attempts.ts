@@ -13,6 +13,7 @@ import {
   describeMissingRates,
   describeRetries,
   hasReviews,
+  NO_RETRIES,
   tabulateRates,
   tabulateRetries,
 } from '../../../analysis/attempts/describeRates.ts';
@@ -59,6 +60,7 @@ function formatReport(report: AttemptsReport): string {
     ...(verdict ? [verdict] : []),
     ...models.map(formatModel),
     ...(models.some(({ forecast }) => forecast.length > 0) ? [FORECAST_LIMITS] : []),
+    ...(columns.verdict && models.every(({ rates }) => !rates) ? [NO_RETRIES] : []),
     `Read as ${used.join(' ')}.`,
   ].join('\n\n');
 }

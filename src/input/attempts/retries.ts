@@ -1,0 +1,113 @@
+/** Recognizes a log in which work was attempted again because it had failed. Only its first attempts are a fair sample. */
+import { groups, min, sort } from 'd3';
+import { columnKey, type TextRow } from '../delimited.ts';
+import { isNumeric } from '../numbers.ts';
+import { countOf, type ImportReport } from '../report.ts';
+import { leafOf } from './names.ts';
+
+/** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
+const MIN_RETRIED_TASKS = 3;
+/** Numbered attempts are retries if they follow a failure this many times as often as a success. */
+const MIN_RETRY_RATIO = 4;
+const RETRY_NUMBER_NAME = /^(?:retry|retries|revision|round)(?:count|index|no|num|number)?$/;
+
+interface Outcome {
+  task: string;
+  model?: string;
+  correct: boolean;
+  isRejected?: boolean;
+}
+
+/** Each row's place among the attempts at its task, if a column tells it. `repeat` are those that number attempts. */
+export function readNumbers(
+  names: readonly string[],
+  rows: readonly TextRow[],
+  repeat: readonly number[],
+): number[] | undefined {
+  const named = [...names.keys()].filter((column) =>
+    RETRY_NUMBER_NAME.test(columnKey(leafOf(names[column]))),
+  );
+  const counter = [...named, ...repeat].findLast(
+    (column) =>
+      rows.every(({ cells }) => isNumeric(cells[column] ?? '')) &&
+      rows.some(({ cells }) => cells[column] !== rows[0].cells[column]),
+  );
+  return counter === undefined ? undefined : rows.map(({ cells }) => Number(cells[counter]));
+}
+
+const splitBy = <T extends Outcome>(attempts: readonly T[], key: 'task' | 'model'): T[][] =>
+  groups(attempts, (attempt) => attempt[key]).map(([, own]) => own);
+
+/** A verdict overrules a mark. */
+const passes = ({ correct, isRejected = !correct }: Outcome): boolean => !isRejected;
+
+/** If the order is only a guess, no attempt may follow a success. */
+function holdsRetries(histories: readonly Outcome[][], isOrderKnown: boolean): boolean {
+  if (!histories.some((history) => history.length === 1 && passes(history[0]))) return false;
+  if (histories.filter(({ length }) => length > 1).length < MIN_RETRIED_TASKS) return false;
+  const [all, followed] = [histories.flat(), histories.flatMap((history) => history.slice(0, -1))];
+  const [afterSuccess, afterFailure] = [true, false].map((result) => {
+    const hasResult = (attempt: Outcome): boolean => passes(attempt) === result;
+    return followed.filter(hasResult).length / all.filter(hasResult).length;
+  });
+  return afterSuccess === 0 || (isOrderKnown && MIN_RETRY_RATIO * afterSuccess <= afterFailure);
+}
+
+/** The retried tasks' histories, in sets that are numbered alike: one for each model, or one if models take over. */
+function findNumberedLogs<T extends Outcome>(all: readonly T[], numberOf: (attempt: T) => number): T[][][] {
+  const ordered = sort(all, numberOf);
+  const acrossModels = splitBy(ordered, 'task');
+  const isSequence = (history: T[]): boolean => new Set(history.map(numberOf)).size === history.length;
+  if (acrossModels.every(isSequence) && holdsRetries(acrossModels, true)) return [acrossModels];
+  return splitBy(ordered, 'model')
+    .map((own) => splitBy(own, 'task'))
+    .filter((histories) => holdsRetries(histories, histories.every(isSequence)));
+}
+
+/** The histories whose first row is a retry. If most start at different numbers, those do not count a task's attempts. */
+function findHeadless<T>(histories: readonly T[][], numberOf: (attempt: T) => number): T[][] {
+  const lowest = min(histories, ([first]) => numberOf(first));
+  const late = histories.filter(([first]) => numberOf(first) !== lowest);
+  return 2 * late.length < histories.length ? late : [];
+}
+
+/** Without numbers, a model's rows may be listed oldest or newest first. */
+const findListedHistories = <T extends Outcome>(all: readonly T[]): T[][] =>
+  splitBy(all, 'model').flatMap(
+    (own) =>
+      [own, own.toReversed()]
+        .map((rows) => splitBy(rows, 'task'))
+        .find((histories) => holdsRetries(histories, false)) ?? [],
+  );
+
+/** `retries` are in their order at each task. They end where another model takes the task over. */
+export function separateRetries<T extends Outcome>(
+  all: readonly T[],
+  numbers: readonly number[] | undefined,
+  report: ImportReport,
+): { attempts: T[]; retries: T[] } {
+  const places = new Map(numbers?.map((number, i) => [all[i], number]));
+  const numberOf = (attempt: T): number => places.get(attempt) ?? 0;
+  const logs = numbers ? findNumberedLogs(all, numberOf) : [findListedHistories(all)];
+  const headless = new Set(logs.flatMap((log) => findHeadless(log, numberOf)));
+  const histories = logs.flat().filter((history) => !headless.has(history));
+  const later = histories.flatMap((history) => history.slice(1));
+  const retries = histories.flatMap((history) => {
+    const takeover = history.findIndex(({ model }) => model !== history[0].model);
+    return history.slice(1, takeover < 0 ? undefined : takeover);
+  });
+  if (later.length > 0)
+    report.warnings.push(
+      `Tasks were attempted again after a failure or a rejection, so first attempts alone give the accuracy. Retries: ${later.length}.`,
+    );
+  if (later.length > retries.length)
+    report.warnings.push(
+      `Left out ${countOf(later.length - retries.length, 'later attempts')} after another model took over, since it saw only the tasks that had failed.`,
+    );
+  if (headless.size > 0)
+    report.warnings.push(
+      `Left out ${countOf(headless.size, 'tasks')} without a result for the first attempt.`,
+    );
+  const unfair = new Set([...later, ...[...headless].flat()]);
+  return { attempts: all.filter((attempt) => !unfair.has(attempt)), retries };
+}
