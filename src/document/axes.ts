@@ -13,6 +13,7 @@ import { nameSettingAt, shares } from './ownSettings.ts';
 import { type Catalog, isListFamily, withLiveValues } from './parameters.ts';
 import { applySettings } from './presentation.ts';
 import { resizeCommands } from './resizing.ts';
+import { savedRowsOf } from './scalingChoices.ts';
 import { findCounterpart, translateValues } from './sharedSettings.ts';
 
 /** The path at which a run has a parameter of the current run. Undefined if it lacks that parameter. */
@@ -33,16 +34,25 @@ const hasOwnSize = (catalog: Catalog, document: PlaygroundDocument, { scenario }
   scenario.topology.id === 'given' ||
   (worksAlone(catalog, scenario) && !worksAlone(catalog, document.scenario));
 
-/** Whether a map's rows set a parameter of the current run in this run. */
-export function variesInRows(
-  catalog: Catalog,
-  document: PlaygroundDocument,
-  run: PinnedRun,
-  path: string,
-): boolean {
+const withFinalValues = ({ scenario, commands }: RunSpec): RunSpec => ({
+  scenario: withLiveValues(scenario, commands),
+  commands: commands.filter((command) => command.do !== 'set'),
+});
+
+const listDifferingPaths = (catalog: Catalog, a: RunSpec, b: RunSpec): string[] =>
+  runDifferences(catalog, withFinalValues(a), withFinalValues(b)).map(({ path }) => path);
+
+/**
+ * Whether a map's rows set a parameter of the current run in this run. A map that was saved with its range keeps its
+ * points, so its rows also reach a design with a value of its own, unless nothing else sets that design apart.
+ */
+function variesInRows(catalog: Catalog, document: PlaygroundDocument, run: PinnedRun, path: string): boolean {
   if (run === document) return true;
   if (locateParameter(catalog, document, run, path) === undefined) return false;
-  if (run.linked) return shares(catalog, run, document, path);
+  const isReachedBySavedRows =
+    path === savedRowsOf(document.view.scaling)?.path &&
+    listDifferingPaths(catalog, run, document).some((other) => other !== path);
+  if (run.linked && !isReachedBySavedRows) return shares(catalog, run, document, path);
   return path !== 'agents' || !hasOwnSize(catalog, document, run);
 }
 
@@ -80,14 +90,6 @@ export function listVaried(catalog: Catalog, document: PlaygroundDocument, spot:
   }
   return runsOf(document).map((run) => Object.keys(spot.values).filter((path) => isVaried(run, path)));
 }
-
-const withFinalValues = ({ scenario, commands }: RunSpec): RunSpec => ({
-  scenario: withLiveValues(scenario, commands),
-  commands: commands.filter((command) => command.do !== 'set'),
-});
-
-const listDifferingPaths = (catalog: Catalog, a: RunSpec, b: RunSpec): string[] =>
-  runDifferences(catalog, withFinalValues(a), withFinalValues(b)).map(({ path }) => path);
 
 /**
  * By run, the paths that a click on a cell sets in it. They are those that the axes vary, except that a run keeps the

@@ -88,6 +88,25 @@ describe('the rows of a map', () => {
       findRunInTheWay(catalog, document, { across: 'agents', values: { agents: 8, [path]: fee } });
     expect([inTheWay(0.5), inTheWay(1)]).toEqual([undefined, 1]);
   });
+
+  it.each([
+    ['alone defines a design', {}, [0.5, 1]],
+    ['is one of several that differ', { seed: 2 }, [0.5, 0.5]],
+  ])('of a saved map agree with a click where their parameter %s', async (_, other, fees) => {
+    const path = 'environment.fee';
+    const { view, pinned, ...example } = findExample('commons').document;
+    const document = {
+      ...example,
+      pinned: pinned.map((run) => ({ ...run, scenario: { ...run.scenario, ...other } })),
+      view: { ...view, scaling: { ...view.scaling, mapBy: { path, from: 0, to: 1, steps: 3, log: false } } },
+    };
+    const { rows, moved } = planMap(await plan(document), path)!;
+    const { variants } = moved[rows.settings.findIndex((row) => row[path] === 0.5)];
+    expect(variants.map(({ along }) => settingsOf(catalog, { ...along, commands: [] })(path))).toEqual(fees);
+    const { controller } = await open(document);
+    await controller.slider.swapTo('agents', document.scenario.agents, { [path]: 0.5 });
+    expect(readAll(controller.state.document, path)).toEqual(fees);
+  });
 });
 
 it('sets a kept run by a click on a cell, in one step of Undo, unless that would make it a twin', async () => {
