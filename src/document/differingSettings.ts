@@ -1,4 +1,4 @@
-/** The settings in which a document's runs differ, as columns for an exported table. */
+/** The settings in which a document's runs, or the rows of Compare, differ, as columns for an exported table. */
 import type { PlaygroundDocument } from '../content/schema/document.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { runsOf } from './designs.ts';
@@ -60,8 +60,8 @@ export function listSettingColumns(
   catalog: Catalog,
   document: PlaygroundDocument,
   varied: readonly string[],
+  scenarios = runsOf(document).map(({ scenario, commands }) => withLiveValues(scenario, commands)),
 ): SettingColumn[] {
-  const scenarios = runsOf(document).map(({ scenario, commands }) => withLiveValues(scenario, commands));
   const settings = scenarios.flatMap((own) =>
     scenarios.flatMap((other) =>
       scenarioDifferences(catalog, own, other)

@@ -32,6 +32,8 @@ describe('tuning', { timeout: 120_000 }, () => {
       239_000,
     ]);
     expect([table.groups[0].rows[0].name, qsgd.remark]).toEqual([qsgd.name, 'consensus step size γ = 1']);
+    const [header, ...cells] = listCells(setup, ranking, table);
+    expect(cells.find(([name]) => name === qsgd.name)?.[header.indexOf('Consensus step size γ')]).toBe(1);
     expect(table.note).toBe(
       'Quantization (QSGD) ties with No compression, but needs 8% of the bytes. Each design is tuned in the setting shown.',
     );
@@ -252,7 +254,7 @@ it('sets real teams beside simulated ones, and names no winner where the model m
     ['Single agent', 35],
   ]);
   expect([table.tie, table.note]).toEqual([undefined, expect.stringContaining('names no winner')]);
-  expect(listCells(setup, ranking, table)[0].at(-1)).toBe('Real teams (%)');
+  expect(listCells(setup, ranking, table)[0]).toContain('Real teams (%)');
 });
 
 it('tells two rivals with one option apart by their labels', () => {
