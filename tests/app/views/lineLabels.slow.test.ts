@@ -56,6 +56,20 @@ function distanceToLine({ series, x, y }: ChartLayout, line: number, box: Rect):
   )!;
 }
 
+it.each([
+  [1, ['Hub and Gossip']],
+  [20, ['Hub', 'Gossip']],
+])('two grey lines that end %d apart are named %j', (gap, texts) => {
+  const series = ['Hub', 'Gossip'].map((label, i) => ({
+    label,
+    colour: 'muted' as const,
+    dashed: false,
+    x: SIZES,
+    y: SIZES.map((size) => (size * (80 - i * gap)) / 10),
+  }));
+  expect(readLabels(layOut([], 0, LAPTOP, { series })).map(({ text }) => text)).toEqual(texts);
+});
+
 /** A line that rises or falls, and may then turn. */
 const percent = fc.integer({ min: 0, max: 100 });
 const bentLine = fc

@@ -45,6 +45,9 @@ const CLEARANCE = 5;
 /** From a label to the chart's right edge, which may be the window's. A margin is only as wide as its names need. */
 const EDGE_GAP = { inPlot: 11, inMargin: 3 };
 const MIN_NAME_MARGIN = 30;
+/** Two lines of one look that stay within this many pixels cannot be told apart. */
+const TWIN_DISTANCE = 8;
+const NAME_LIST = new Intl.ListFormat('en-GB');
 
 interface Word {
   text: string;
@@ -115,6 +118,18 @@ function listAnchorsAlong(layout: ChartLayout, series: number): Anchor[] {
   }));
 }
 
+function areTwins(layout: ChartLayout, styles: readonly SeriesStyle[], a: number, b: number): boolean {
+  const [one, other] = [a, b].map((series) => layout.series[series]);
+  const { length } = one.x;
+  if (styles[a].colour !== styles[b].colour || String(styles[a].dash) !== String(styles[b].dash))
+    return false;
+  if (one.symbol || other.symbol || other.x.length !== length) return false;
+  return range(length).every((index) => {
+    const [p, q] = [a, b].map((series) => positionOf(layout, { series, index }));
+    return p && q ? Math.hypot(p.x - q.x, p.y - q.y) <= TWIN_DISTANCE : !p && !q;
+  });
+}
+
 function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): LineLabel[] {
   const { series: all, names, plot, spec } = layout;
   const lineCount = all.filter(({ decoration, symbol }) => !decoration && !symbol).length;
@@ -135,18 +150,26 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
     if (!name && !value) return [];
     return { series, own: [series, line], anchors: [anchor], shapes: listShapes(name, value, valueSize) };
   });
-  const lines = (namesLines ? findEnds(layout) : [])
-    .filter(({ series }) => !dots.some(({ own }) => own.includes(series)))
-    .map(({ series, x, y }): LineLabel => {
-      const anchors = listAnchorsAlong(layout, series);
-      const { label } = all[series];
-      return {
-        series,
-        own: [...all.keys()].filter((i) => i === series || (all[i].decoration && all[i].label === label)),
-        anchors: anchors.length > 0 ? anchors : [{ x, y, cost: 0 }],
-        shapes: listShapes(names[series], undefined, valueSize),
-      };
-    });
+  const ends = (namesLines ? findEnds(layout) : []).filter(
+    ({ series }) => !dots.some(({ own }) => own.includes(series)),
+  );
+  // Twins share a label, since the lower one's would have to stand far from its line.
+  const bundles = Map.groupBy(ends, (end) =>
+    ends.find((first) => first === end || areTwins(layout, styles, first.series, end.series)),
+  );
+  const lines = [...bundles.values()].map((bundle): LineLabel => {
+    const [{ series, x, y }] = bundle;
+    const members = bundle.map((end) => end.series);
+    const anchors = listAnchorsAlong(layout, series);
+    const isOwn = (i: number): boolean =>
+      members.some((line) => i === line || (all[i].decoration && all[i].label === all[line].label));
+    return {
+      series,
+      own: [...all.keys()].filter(isOwn),
+      anchors: anchors.length > 0 ? anchors : [{ x, y, cost: 0 }],
+      shapes: listShapes(NAME_LIST.format(members.map((line) => names[line])), undefined, valueSize),
+    };
+  });
   // Of two lines that meet, `findEnds` has put the one that was higher first.
   return sort([...dots, ...lines], ({ anchors }) => Math.round(anchors[0].y));
 }
