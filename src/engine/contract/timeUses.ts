@@ -13,6 +13,8 @@ export interface TimeUse {
   group: TimeGroupId;
   /** What its group is called if the uses with this heading are the group's larger part. */
   heading: string;
+  /** Replaces the heading where there is room. */
+  longHeading?: string;
   /** Of all agents' time. */
   percent: number;
 }

@@ -93,6 +93,12 @@ it('takes its bar and its lead’s load from the finished runs, and lists a grou
   expect(description).toContain('Largest loss: Waiting.');
 });
 
+it('says what context is, and names what the arcs show', () => {
+  const { texts, tooltips } = look({ agents: 8, roles: 'generalists', talk: 'Hub' }, LAPTOP);
+  expect(texts.join('|')).toMatch(/Loading context \d+%.*right now.*\d+% learnt\|\d+% wrong/);
+  expect(tooltips.flat()).toContainEqual(expect.stringMatching(/^Context: .* keeps in mind\.$/));
+});
+
 it('never calls the useful work a loss', () => {
   const uses = listUses((use) => (use === 'solving' ? 91 : 1));
   expect(findLargestLoss(groupUses(uses)).id).toBe('mistakes');

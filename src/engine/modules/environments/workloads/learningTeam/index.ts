@@ -67,7 +67,7 @@ export const learningTeam = defineEnvironment<typeof params, TeamState>({
     },
     {
       id: 'known',
-      label: 'Right notes',
+      label: 'Kinds learnt',
       read: (state, host) => perAgent(host, (agent) => percentRight(state, agent)),
     },
     { id: 'solved', label: 'Tasks solved', read: ({ solved }) => solved },

@@ -51,7 +51,7 @@ export const metrics: readonly TeamMetric[] = [
   },
   {
     id: 'known',
-    label: 'Right notes',
+    label: 'Kinds learnt',
     unit: '%',
     help: 'Percentage of the kinds of task on which an agent’s note is right, as a mean over the agents.',
     better: 'more',

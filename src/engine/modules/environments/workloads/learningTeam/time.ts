@@ -4,7 +4,7 @@ import type { FullName } from '../../../../contract/fullName.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { TimeUse } from '../../../../contract/timeUses.ts';
 
-interface UseInfo extends Pick<TimeUse, 'label' | 'group' | 'heading'> {
+interface UseInfo extends Pick<TimeUse, 'label' | 'group' | 'heading' | 'longHeading'> {
   colour: Hue;
   /** Completes "Percentage of the agents' time". */
   meaning: string;
@@ -50,6 +50,7 @@ export const USES = {
     label: 'Context',
     group: 'overhead',
     heading: 'Context',
+    longHeading: 'Loading context',
     colour: 'ochre',
     meaning: 'spent before each task on going through all the kinds of task that an agent keeps in mind',
     phrase: 'going through their context',
@@ -105,9 +106,9 @@ export const metricOf = (use: Use): string => `time${use[0].toUpperCase()}${use.
 /** Every use, with the percentage that `read` gives it. */
 export const listUses = (read: (use: Use, metric: FullName) => number): (TimeUse & { id: Use })[] =>
   USE_IDS.map((id) => {
-    const { label, group, heading } = USES[id];
+    const { label, group, heading, longHeading }: UseInfo = USES[id];
     const metric: FullName = `environment.${metricOf(id)}`;
-    return { id, label, group, heading, metric, percent: read(id, metric) };
+    return { id, label, group, heading, longHeading, metric, percent: read(id, metric) };
   });
 
 /** Whether it is the work on a task itself, whatever its outcome. */

@@ -54,7 +54,11 @@ function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, 
 }
 
 /** A working agent holds a square, as a task is one, and a reading agent holds a message's dot. */
-function drawDisc({ surface, colours }: Stage, place: Place, activity: TeamMember['activity']): void {
+export function drawDisc(
+  { surface, colours }: Pick<Stage, 'surface' | 'colours'>,
+  place: Place,
+  activity: TeamMember['activity'],
+): void {
   const { x, y, radius } = place;
   const fills = { working: colours.blue, reading: colours.pink, leading: colours.soft, other: colours.grey };
   surface.path({ fill: fills[activity] }, (path) => circle(path, x, y, DISC_RADIUS * radius));
@@ -162,15 +166,16 @@ export function drawKey(stage: Stage): HitArea {
   drawArc(stage, place, learnt);
   drawDisc(stage, place, 'other');
   const left = place.x + radius + 7 * unit + 2;
-  const hasDetail = unit > 0.8 && team.members.length > 1;
+  const hasDetail = unit > 0.6;
   const style = { fill: colours.ink, size: wordSize - 2, bold: true };
   surface.text(`${formatShare(learnt.right)} learnt`, left, place.y - (hasDetail ? 8 : 0), style);
-  if (hasDetail) surface.text('on average', left, place.y + 9, { fill: colours.soft });
+  if (hasDetail)
+    surface.text(`${formatShare(learnt.wrong)} wrong`, left, place.y + 8, { fill: colours.orange });
   return {
     rect: { ...boxAround(place), width: 2 * radius + 6 * wordSize },
     describe: () => [
-      'What an agent has learnt',
-      `Right notes on ${formatShare(learnt.right)} of the kinds of task, and wrong ones on ${formatShare(learnt.wrong)}`,
+      'The average agent',
+      `It has learnt the right method for ${formatShare(learnt.right)} of the kinds of task, and a wrong one for ${formatShare(learnt.wrong)}`,
     ],
   };
 }

@@ -25,7 +25,7 @@ interface Talk {
 /** How far the middle of a link is drawn towards the centre, which keeps those of neighbours in sight. */
 const BOWS: Record<Pattern, number> = { silence: 0, web: 0, pairs: 0.6, star: 0.4, links: 0.35 };
 /** A web of more links looks no different, and would slow every frame. */
-const MAX_WEB_LINKS = 280;
+const MAX_WEB_LINKS = 180;
 /** The most messages that are drawn of one report to everyone. */
 const MAX_FAN = 32;
 /** More links than this are drawn as hairlines. */
@@ -115,7 +115,7 @@ function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grow
     }
   };
   const width = links.length > MAX_BOLD_LINKS ? hairline(surface) : 1.2;
-  const weight = pattern === 'web' ? clamp((2.6 * table.unit) / Math.sqrt(links.length), 0.05, 0.55) : 0.55;
+  const weight = pattern === 'web' ? clamp((1.5 * table.unit) / Math.sqrt(links.length), 0.05, 0.55) : 0.55;
   const style = {
     stroke: colours.pink,
     width,
@@ -157,7 +157,7 @@ function drawMessages(stage: Stage, pattern: Pattern): void {
     return;
   }
   // In a web every link looks alike, so a message's tail reaches back to its sender.
-  surface.path({ stroke: colours.pink, width: hairline(surface), opacity: 0.5 }, (path) => {
+  surface.path({ stroke: colours.pink, width: hairline(surface), opacity: 0.3 }, (path) => {
     for (const { course } of flights) traceCourse(path, [course[0], course[2]]);
   });
   for (const {

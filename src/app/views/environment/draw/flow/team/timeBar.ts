@@ -1,5 +1,7 @@
 /** One bar that divides a team's time into groups. Only the useful work and the largest loss have their full colour. */
 import { cumsum, range, sort } from 'd3';
+import type { TeamMember } from '../../../../../../engine/contract/flowPicture.ts';
+import type { MetricInfo } from '../../../../../../engine/contract/frame.ts';
 import {
   findLargestLoss,
   groupUses,
@@ -7,11 +9,13 @@ import {
   type TimeGroupId,
   type TimeUse,
 } from '../../../../../../engine/contract/timeUses.ts';
+import { inSentence } from '../../../../../../analysis/studies/sweep/format.ts';
 import { mix } from '../../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../../drawing/draw/shapes.ts';
 import { FONT_SIZE, type Rect, type Surface } from '../../../../drawing/draw/surface.ts';
 import { textWidth } from '../../../../drawing/draw/text.ts';
 import type { HitArea, PanelContext } from '../../panel.ts';
+import { drawDisc } from './agents.ts';
 import type { Colours } from './stage.ts';
 import type { Team } from './table.ts';
 
@@ -21,11 +25,15 @@ export interface Timesheet {
   period: string;
   /** It belongs to earlier settings, while the runs of the present ones are computed. */
   isStale: boolean;
+  /** Their help defines the uses. */
+  metrics: readonly MetricInfo[];
 }
 
 interface Part extends TimeGroup {
   box: Rect;
   colour: string;
+  /** Defines the use that gives it a long heading. */
+  help?: string;
 }
 
 const TITLE = 'Where the time goes';
@@ -44,31 +52,43 @@ const HUES: Record<TimeGroupId, keyof Colours> = {
   overhead: 'soft',
   faults: 'soft',
 };
+/** In a bar this wide, the labels are also the key to the agents' discs. */
+const MIN_KEYED_WIDTH = 560;
+const [DISC_RADIUS, DISC_ROOM] = [10, 19];
+const DISCS: Partial<Record<TimeGroupId, TeamMember['activity']>> = {
+  solving: 'working',
+  reading: 'reading',
+  overhead: 'other',
+};
 
 /** The time of the finished runs behind the headline. Without a headline, as in a lesson, it is that of the run on screen. */
-export function readTimesheet({ figures }: PanelContext, { uses }: Team): Timesheet {
+export function readTimesheet({ figures, data }: PanelContext, { uses }: Team): Timesheet {
+  const { metrics } = data.recording;
   const means = uses.flatMap(({ metric }) => figures?.readMean?.(figures.run, metric) ?? []);
-  if (means.length < uses.length) return { uses, period: 'in this run so far', isStale: false };
+  if (means.length < uses.length) return { uses, period: 'in this run so far', isStale: false, metrics };
   return {
     uses: uses.map((use, i) => ({ ...use, percent: means[i].value })),
     period: 'in a whole run',
     isStale: means[0].isStale,
+    metrics,
   };
 }
 
-const labelGroup = ({ main, percent }: TimeGroup): string => `${main.use.heading} ${Math.round(percent)}%`;
+const labelGroup = ({ main: { use }, percent }: TimeGroup, isLong = false): string =>
+  `${(isLong && use.longHeading) || use.heading} ${Math.round(percent)}%`;
 
 export function describeTime({ uses, period }: Timesheet): string {
   const groups = groupUses(uses);
   const spent = groups.filter(({ percent }) => percent >= 0.5);
   if (spent.length === 0) return '';
-  return `${TITLE} ${period}: ${spent.map(labelGroup).join(', ')}. ${LOSS_MARK}: ${findLargestLoss(groups).main.use.heading}.`;
+  return `${TITLE} ${period}: ${spent.map((group) => labelGroup(group)).join(', ')}. ${LOSS_MARK}: ${findLargestLoss(groups).main.use.heading}.`;
 }
 
-const areaOf = (group: TimeGroup, rect: Rect): HitArea => ({
+const areaOf = (group: Part, rect: Rect): HitArea => ({
   rect,
   describe: () => [
-    labelGroup(group),
+    labelGroup(group, true),
+    ...(group.help ? [`${group.main.use.label}: ${inSentence(group.help)}`] : []),
     ...(group.uses.length > 1 ? group.uses : []).map(
       ({ label, percent }) => `${label}: ${Math.round(percent)}%`,
     ),
@@ -78,6 +98,7 @@ const areaOf = (group: TimeGroup, rect: Rect): HitArea => ({
 /** Each label starts under its part, unless its neighbours or the edge push it aside. The smallest parts lose theirs first. */
 function drawLabels(
   surface: Surface,
+  colours: Colours,
   parts: readonly Part[],
   loss: Part,
   line: Rect,
@@ -87,7 +108,11 @@ function drawLabels(
     size: line.height > LINE_HEIGHT ? 15 : FONT_SIZE,
     bold: part === loss || part === parts[0],
   });
-  const widthOf = (part: Part): number => textWidth(labelGroup(part), fontOf(part)) + LABEL_GAP;
+  const isWide = line.width >= MIN_KEYED_WIDTH;
+  const discOf = ({ id }: Part) => (isWide ? DISCS[id] : undefined);
+  const indentOf = (part: Part): number => (discOf(part) ? DISC_ROOM : 0);
+  const widthOf = (part: Part): number =>
+    indentOf(part) + textWidth(labelGroup(part, isWide), fontOf(part)) + LABEL_GAP;
   const large = sort(parts, ({ percent }) => -percent).filter(
     ({ percent }) => percent >= MIN_LABELLED_PERCENT,
   );
@@ -100,7 +125,10 @@ function drawLabels(
   let free = line.x;
   return labelled.map((part, i) => {
     const x = Math.max(free, Math.min(part.box.x, line.x + line.width + LABEL_GAP - widthsToEnd[i]));
-    surface.text(labelGroup(part), x, line.y + line.height / 2 + 1, {
+    const y = line.y + line.height / 2 + 1;
+    const disc = discOf(part);
+    if (disc) drawDisc({ surface, colours }, { x: x + 0.7 * DISC_RADIUS, y, radius: DISC_RADIUS }, disc);
+    surface.text(labelGroup(part, isWide), x + indentOf(part), y, {
       ...fontOf(part),
       fill: dim(part.colour),
     });
@@ -123,7 +151,7 @@ export function drawTimeBar(
   surface: Surface,
   colours: Colours,
   room: Rect,
-  { uses, period, isStale }: Timesheet,
+  { uses, period, isStale, metrics }: Timesheet,
 ): { top: number; areas: HitArea[] } {
   const hasTitle = room.height >= MIN_TITLED_HEIGHT;
   const height = hasTitle ? 24 : 10;
@@ -142,6 +170,7 @@ export function drawTimeBar(
   const parts = groups.map((group, i) => ({
     ...group,
     colour: colours[HUES[group.id]],
+    help: group.main.use.longHeading && metrics.find(({ id }) => id === group.main.use.metric)?.help,
     box: { ...bar, x: bar.x + scale * (ends[i] - group.percent), width: scale * group.percent - PART_GAP },
   }));
   const loss = findLargestLoss(parts);
@@ -157,6 +186,13 @@ export function drawTimeBar(
   const mark = { fill: colours.paper, bold: true, halo: dim(loss.colour) };
   if (hasTitle && textWidth(LOSS_MARK, mark) + 14 <= loss.box.width)
     surface.text(LOSS_MARK, loss.box.x + 7, bar.y + height / 2, mark);
-  const labels = drawLabels(surface, parts, loss, { ...room, y: bar.y + height, height: labelHeight }, dim);
+  const labels = drawLabels(
+    surface,
+    colours,
+    parts,
+    loss,
+    { ...room, y: bar.y + height, height: labelHeight },
+    dim,
+  );
   return { top, areas: [...shown.map((part) => areaOf(part, part.box)), ...labels] };
 }

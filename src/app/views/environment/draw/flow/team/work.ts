@@ -19,7 +19,7 @@ const TURN_STEP = 0.02;
 const BRANCH_LEAD = 0.022;
 /** The arrows' scale lets one of them hold this many results. Only a larger number shrinks its marks. */
 const ARROW_CAPACITY = 160;
-/** The room between the arrows, for the period that they hold. */
+/** The room between the arrows, for the words that say when. */
 const ARROW_GAP = 17;
 const FORK_LENGTH = 22;
 
@@ -167,7 +167,8 @@ export function drawArrows(stage: Stage): HitArea[] {
     { name: 'Solved', count: solved, side: -1, colour: colours.blue, drawMarks: drawSquares },
     { name: 'Failed', count: failed, side: 1, colour: colours.orange, drawMarks: drawCrosses },
   ];
-  surface.text(`last ${period}`, left + padding, exit.y, { fill: colours.soft });
+  // The page's figures cover whole runs, from which a team that still learns is far off.
+  surface.text('right now', left + padding + 1, exit.y, { fill: colours.ink });
   for (const { side } of arrows)
     surface.path({ stroke: colours.belt, width: 0.8 * beltWidth }, (path) =>
       traceCourse(path, planFork(stage, side)),
