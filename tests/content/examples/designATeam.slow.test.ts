@@ -16,6 +16,7 @@ import { loadLink } from '../../../src/document/links/load.ts';
 import { headingOf } from '../../../src/document/presentation.ts';
 import { reviseDocument } from '../../../src/document/revise.ts';
 import { findOption, withSettings } from '../../../src/document/rows.ts';
+import { tuneOption } from '../../../src/findings/compare/tuning.ts';
 import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { scoreCurves } from '../../../src/findings/curves/scores.ts';
 import { stateResults } from '../../../src/findings/headline.ts';
@@ -236,6 +237,13 @@ describe('Compare', () => {
       ...teamRows.map(({ label }) => label),
       'Topology',
     ]);
+  });
+
+  it('tunes the fading of Keep score where methods change', async () => {
+    const changing = change(choose(['Specialists', 'Hub', 'Strong']), { 'environment.changes': true });
+    const setup = await runner.setUp(changing);
+    const fading = await tuneOption(trialRunnerFor(changing), setup, 'environment.rule', changing.scenario);
+    expect(fading).toBeGreaterThan(0.1);
   });
 
   it('keeps each ticked way to communicate while the others follow the rows', () => {
