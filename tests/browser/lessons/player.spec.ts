@@ -167,8 +167,11 @@ test('on a phone, a brief’s goals, all its controls and Check are used togethe
   const goals = page.getByRole('list', { name: 'Goals' });
   const chips = app.group('Control in use').getByRole('button');
   await expect(chips).toHaveCount(5);
+  const picture = page.getByRole('img', { name: /Where the time goes|Generalists take/ });
   for (const chip of await chips.all()) {
     await chip.click();
+    const [above, dock] = [await picture.boundingBox(), await page.locator('.playground-dock').boundingBox()];
+    expect(above!.y + above!.height).toBeLessThanOrEqual(dock!.y);
     for (const part of [goals, page.locator('.playground-dock .playground-panel'), app.button('Check')])
       await expect(part).toBeInViewport({ ratio: 0.98 });
   }
