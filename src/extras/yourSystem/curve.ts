@@ -2,7 +2,7 @@
 import { range, scalePow } from 'd3';
 import type { System } from '../../content/yourSystem/starts.ts';
 import { MAX_PROCESS_AGENTS } from '../../engine/contract/processSteps.ts';
-import type { ProcessFinding } from './teamSize.ts';
+import { growsStale, type ProcessFinding } from './teamSize.ts';
 import { ceilingOf, handsOff, listLimits } from './limits.ts';
 import { type Gauge, isCalculated, type Reading } from './points.ts';
 
@@ -65,7 +65,10 @@ function fillBatchLine(line: Line, end: number): Line {
   return { ...line, sizes, values: sizes.map(scalePow(line.sizes, line.values).exponent(-1)) };
 }
 
-/** The line through a system's own point, up to `end`. It has a point at `bend`, unless that is Infinity. */
+/**
+ * The line through a system's own point, up to `end`. It has a point at `bend`, unless that is Infinity. It stops
+ * short of the first size at which work grows stale, and so may have no point at all.
+ */
 export async function measureLine(gauge: Gauge, system: System, end: number, bend: number): Promise<Line> {
   const isExact = isCalculated(await readCurvePoint(gauge, system));
   const isBatch = system.process.tasks > 0;
@@ -79,12 +82,14 @@ export async function measureLine(gauge: Gauge, system: System, end: number, ben
   ];
   const sizes = [...new Set(wanted.map(Math.round))].filter((size) => size >= 1 && size <= end);
   sizes.sort((a, b) => a - b);
+  const stale = await Promise.all(sizes.map((agents) => growsStale(gauge, { ...system, agents })));
+  if (stale.includes(true)) sizes.length = stale.indexOf(true);
   const points = await Promise.all(sizes.map((agents) => readCurvePoint(gauge, { ...system, agents })));
   const outcomes = Object.fromEntries(
     points.flatMap((point, i) => (isCalculated(point) ? [] : [[sizes[i], point.outcomes]])),
   );
   const line = { sizes, values: points.map(({ mean }) => mean), isCalculated: isExact, outcomes };
-  return isBatch ? fillBatchLine(line, end) : line;
+  return isBatch && sizes.length > 1 ? fillBatchLine(line, sizes[sizes.length - 1]) : line;
 }
 
 /** The fix has a line unless the agents keep up without it, as the two lines would then coincide at the demand. */

@@ -12,7 +12,7 @@ import {
 import { type Proposal, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
 import { readCurvePoint } from './curve.ts';
 import { blameCrowding, NEARLY_AS_MANY } from './diagnosis.ts';
-import { measurePileGrowth, type ProcessFinding } from './teamSize.ts';
+import { growsStale, measurePileGrowth, type ProcessFinding } from './teamSize.ts';
 import { canBypassPile, ceilingOf, handsOff, listLimits, tightestOf } from './limits.ts';
 import { calculatedReading, differClearly, type Gauge, isCalculated, type Reading } from './points.ts';
 import { keepsUp } from './waits.ts';
@@ -27,6 +27,8 @@ export interface Gain {
   change: Proposal;
   /** The relative change of the measure, such as 0.79. Absent if it is within the noise. */
   share?: number;
+  /** In place of a share, if work grows stale before or after the change: what the pile does afterwards. */
+  pile?: 'grows' | 'stops';
 }
 
 export interface Help {
@@ -145,11 +147,14 @@ export async function findHelp(gauge: Gauge, finding: ProcessFinding): Promise<H
   const now = await readMeasure(gauge, finding, finding);
   async function measureGain(change: Proposal): Promise<Gain[]> {
     const system = { process: change.process, agents: change.agents ?? agents };
+    if (await growsStale(gauge, system)) return [{ change, pile: 'grows' }];
+    if (finding.growsStale) return [{ change, pile: 'stops' }];
     // More agents can hinder each other so much that arrivals have no mean time any more.
     if (measure === 'taskTime' && !(await keepsUp(gauge, system))) return [];
     return [{ change, share: relativeChange(now, await readMeasure(gauge, finding, system)) }];
   }
   const gains = (await Promise.all(listChanges(finding).map(measureGain))).flat();
+  if (finding.growsStale) return { measure, gains };
   if (finding.work === 'arrivals' && !finding.keepsUp) {
     // Too many agents that conflict fall behind only once a rush has made them all busy.
     const isCertain = agents < finding.size || !process.steps.some(hasConflicts);

@@ -110,8 +110,12 @@ function wordForecast(comparison: MeasuredFit, period: Period): Wording {
     : say`${opening} finish ${range((perHour) => formatEstimate(perHour * period.hours), ends)} ${period.name}.`;
 }
 
-/** What holds for the size that is set, or else what to try next. `own` is the steps' point at that size. */
-function wordOutlook(comparison: MeasuredFit, period: Period, own?: MeasuredPoint): Wording {
+/** What holds for the size that is set, or else what to try next. */
+function wordOutlook(comparison: MeasuredFit, period: Period, finding?: ProcessFinding): Wording {
+  const own = finding && {
+    agents: finding.agents,
+    value: finding.work === 'batch' ? finding.seconds : finding.rate,
+  };
   const { process, points, agrees, turn, suspect, spent, forecast } = comparison;
   const isBatch = process.tasks > 0;
   const format = ({ value }: MeasuredPoint): Wording => bold(formatValue(process, value, period));
@@ -129,7 +133,13 @@ function wordOutlook(comparison: MeasuredFit, period: Period, own?: MeasuredPoin
     return isForeseen(turn)
       ? wordAgreement(comparison)
       : say`These steps promise ${formatGain(process, turn.promised)}, so they miss something.`;
-  if (own && agrees && !forecast && !points.some(({ agents }) => agents === own.agents))
+  if (
+    own &&
+    !finding.growsStale &&
+    agrees &&
+    !forecast &&
+    !points.some(({ agents }) => agents === own.agents)
+  )
     return say`By the steps alone, ${would(own)}.`;
   return wordForecast(comparison, period);
 }
@@ -152,12 +162,8 @@ export function wordComparison(comparison: MeasuredFit, period: Period, finding?
     : wordRepeats({ process, agents: largest.agents }, convert(process, largest.value));
   if (finding && isBorneOut(comparison, finding))
     return say`${wordAgreement(comparison)}\n${wordSize(finding)}${repeats}`;
-  const own = finding && {
-    agents: finding.agents,
-    value: finding.work === 'batch' ? finding.seconds : finding.rate,
-  };
   const withoutTurn = standsAlone ? wordMeasured(comparison, period) : wordAgreement(comparison);
   const lead = turn ? wordTurn(comparison, turn) : withoutTurn;
-  const outlook = wordOutlook(comparison, period, own);
+  const outlook = wordOutlook(comparison, period, finding);
   return say`${lead}${outlook.length > 0 && '\n'}${outlook}${repeats}`;
 }

@@ -1,6 +1,11 @@
 /** The finding of a process, as data: how many agents are worth running, where the rest wait, and what a fix does. */
 import type { System } from '../../content/yourSystem/starts.ts';
-import { agentStepCount, MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
+import {
+  agentStepCount,
+  hasConflicts,
+  MAX_PROCESS_AGENTS,
+  type Process,
+} from '../../engine/contract/processSteps.ts';
 import { type Proposal, doubleLimits, raiseLimits } from './changes.ts';
 import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';
 import { ceilingOf, type Limit, listLimits, tightestOf } from './limits.ts';
@@ -26,6 +31,8 @@ interface Basis extends System {
   diagnosis: Diagnosis;
   /** The visitor's tasks an hour, if work never ran out. */
   rate: number;
+  /** Work grows stale at the visitor's size, so `rate` and whatever follows from it must not be shown. */
+  growsStale: boolean;
   /** Whether `size` comes from the formula. */
   isCalculated: boolean;
   /** The size that the headline names. Infinity if it names none. */
@@ -130,6 +137,21 @@ function withoutLaterSteps(process: Process): Process {
   return { ...process, steps, handOffAfter: 0 };
 }
 
+/**
+ * Whether work piles up on its way to a step with conflicts. Real work then conflicts more the longer it has waited.
+ * The rule for conflicts counts only the busy agents, so it would predict far too much output.
+ */
+export async function growsStale(gauge: Gauge, { process, agents }: System): Promise<boolean> {
+  const lastMerge = process.steps.findLastIndex(hasConflicts);
+  const capacity = ceilingOf(listLaterLimits(process, agents).filter(({ step }) => step <= lastMerge));
+  const demand = process.arrivalsPerHour || Infinity;
+  if (capacity === Infinity || demand < capacity) return false;
+  const offered = await gauge.rate(withoutLaterSteps(process), agents);
+  // A batch's pile stops growing, and matters only if it holds more work than the agents do.
+  if (process.tasks > 0) return process.tasks * (1 - capacity / offered) > agents;
+  return offered >= capacity * (1 - NO_TIME);
+}
+
 /** The tasks an hour by which the pile after the hand-off grows. 0 if it does not clearly grow. */
 export async function measurePileGrowth(gauge: Gauge, { process, agents }: System): Promise<number> {
   const limits = listLaterLimits(process, agents);
@@ -181,6 +203,7 @@ export async function findProcess(gauge: Gauge, system: System): Promise<Process
     ...system,
     diagnosis,
     rate: await gauge.rate(process, agents),
+    growsStale: await growsStale(gauge, system),
     isCalculated: isCalculated(own),
     size: sizeOf(diagnosis),
     fix: diagnosis.cause?.fix,

@@ -269,10 +269,18 @@ function wordPileSize(finding: PileFinding): Wording {
 function wordPile(finding: PileFinding): Wording {
   const { size, agents, growth } = finding;
   const opening = say`${wordPileSize(finding)}\nWith your ${formatNumber(agents)},`;
-  const caveat = finding.process.steps.some(hasConflicts) && ' Waiting work conflicts more, so expect less.';
   if (growth > 0)
-    return say`${opening} the pile grows by about ${formatOutput(growth, '', periodOf(finding.rate))}.${caveat}`;
+    return say`${opening} the pile grows by about ${formatOutput(growth, '', periodOf(finding.rate))}.`;
   return agents < size ? say`${opening} it does not.` : say`${opening} the pile grows slowly.`;
+}
+
+function wordStale(finding: ProcessFinding): Wording {
+  const yours = `With your ${formatNumber(finding.agents)}`;
+  const opening =
+    finding.work === 'pile'
+      ? say`${wordPileSize(finding)}\n`
+      : say`${yours}, work piles up after the hand-off.\n`;
+  return say`${opening}Waiting work ${bold('conflicts')} ever more, so ${finding.work === 'batch' ? 'the time' : 'output'} cannot be predicted.`;
 }
 
 /** The one sentence that names the size and its cause. */
@@ -285,6 +293,9 @@ export function wordSize(finding: ProcessFinding): Wording {
 /** `hasFixLine` is false where the fix has no line whose colour its name could take. */
 export function wordProcess(finding: ProcessFinding, hasFixLine = true): Wording {
   const colour = hasFixLine ? FIX_COLOUR : INK;
+  // The most arrivals that any team copes with is a figure from before the pile.
+  const isOverloaded = finding.work === 'arrivals' && finding.size === Infinity;
+  if (finding.growsStale && !isOverloaded) return wordStale(finding);
   if (finding.work === 'batch') return wordBatch(finding);
   if (finding.work === 'arrivals') return wordArrivals(finding, colour);
   if (finding.work === 'pile') return wordPile(finding);

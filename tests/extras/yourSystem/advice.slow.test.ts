@@ -97,7 +97,9 @@ describe('conflicts', () => {
     expect(await headlineOf(40, { ...coding.process, arrivalsPerHour: 7 })).toContain(
       'conflicts make them fall behind',
     );
-    expect(await headlineOf(16, { ...coding.process, handOffAfter: 1 })).toMatch(/so expect less\.$/);
+    expect(await headlineOf(16, { ...coding.process, handOffAfter: 1 })).toMatch(
+      /output cannot be predicted\.$/,
+    );
   });
 });
 

@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { System } from '../../../content/yourSystem/starts.ts';
 import { formatNumber } from '../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../engine/contract/processText.ts';
 import type { Gain, Help } from '../help.ts';
 import { listLimits } from '../limits.ts';
 import type { MeasuredFit } from '../measured.ts';
+import type { ProcessFinding } from '../teamSize.ts';
 import { formatOutput, periodOfArrivals } from '../wording.ts';
 import { showError } from '../../../app/common/store/errors.ts';
 import { useController } from '../../../app/playground/context.ts';
@@ -22,7 +22,8 @@ const CAPTIONS: Record<Help['measure'], string> = {
 };
 
 /** Says what the percentages are of. */
-function describePresent(help: Help, { process, periodSeconds }: System): string {
+function describePresent(help: Help, { process, periodSeconds, growsStale }: ProcessFinding): string {
+  if (growsStale) return 'Whether work would still pile up before its conflicts.';
   const { measure, task, redoneShare, backlogPerHour = 0 } = help;
   if (backlogPerHour > 0)
     return `The backlog now grows by about ${formatOutput(backlogPerHour, 'task', periodOfArrivals(process.arrivalsPerHour, periodSeconds))}.`;
@@ -41,7 +42,8 @@ function describeDoubt({ standsAlone }: MeasuredFit, changeCount?: number): stri
     : 'By the steps alone, which miss something.';
 }
 
-function formatGain({ share }: Gain, measure?: Help['measure']): string {
+function formatGain({ share, pile }: Gain, measure?: Help['measure']): string {
+  if (pile) return pile === 'grows' ? 'piles up' : 'no pile';
   if (share === undefined) return 'about the same';
   const percent = Math.round(100 * share);
   if (measure === 'output') return `${percent > 0 ? '+' : ''}${formatNumber(percent)}%`;

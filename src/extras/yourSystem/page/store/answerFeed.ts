@@ -8,7 +8,7 @@ import { withLiveValues } from '../../../../document/parameters.ts';
 import { runLabels } from '../../../../document/lineup.ts';
 import { splitStudy } from '../../../../findings/points/measurement.ts';
 import { chooseAxisEnd, type Line, measureLine, readCurvePoint, showsFix } from '../../curve.ts';
-import { findProcess, type ProcessFinding } from '../../teamSize.ts';
+import { findProcess, growsStale, type ProcessFinding } from '../../teamSize.ts';
 import { findHelp, type Help } from '../../help.ts';
 import {
   compareMeasured,
@@ -47,7 +47,7 @@ export interface Curve {
 export interface ProcessAnswer {
   system: System;
   measured?: MeasuredPoint[];
-  /** The visitor's own point, which comes first. */
+  /** The visitor's own point, which comes first. There is none if work grows stale. */
   own?: number;
   finding?: ProcessFinding;
   /** Of the steps with the visitor's measurements. It arrives with the finding. */
@@ -213,7 +213,7 @@ class AnswerFeed {
       stale: ['finding', 'curve', 'help'],
     });
     try {
-      record({ own: (await readCurvePoint(gauge, system)).mean });
+      if (!(await growsStale(gauge, system))) record({ own: (await readCurvePoint(gauge, system)).mean });
       const finding = await findProcess(gauge, system);
       const comparison = measured && (await compareMeasured(gauge, process, measured, periodSeconds));
       record({ finding, comparison });

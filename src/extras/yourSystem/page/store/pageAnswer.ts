@@ -33,7 +33,9 @@ const QUARTERS = [0.25, 0.5, 0.75, 1];
 
 type DesignLine = Curve['lines'][number];
 
-const valueAtSize = ({ sizes, values, agents }: DesignLine): number => values[sizes.indexOf(agents)];
+/** Empty if the line stops short of its own size. */
+const valueAtSize = ({ sizes, values, agents }: DesignLine): number[] =>
+  values.filter((_, i) => sizes[i] === agents);
 
 /** The lines that hold for the present steps. A change of the size alone leaves them true while its point is simulated. */
 function listValidLines(answer: ProcessAnswer): DesignLine[] {
@@ -76,7 +78,7 @@ function findTop(answer: ProcessAnswer, lines: readonly DesignLine[]): number {
   const comparison = validComparison(answer);
   const isOverruled = comparison?.turn && comparison.ratio < 1 && !comparison.agrees;
   const stepValues =
-    isOverruled || showsOnlyMeasured(answer) ? [] : [...ownValues, ...lines.map(valueAtSize)];
+    isOverruled || showsOnlyMeasured(answer) ? [] : [...ownValues, ...lines.flatMap(valueAtSize)];
   const needed = Math.max(...stepValues, ...measuredValues);
   const others = [...lines, ...(earlier ? [earlier] : [])].flatMap(({ values }) => values);
   return HEADROOM * Math.max(needed, Math.min(max(others) ?? 0, MAX_REACH * needed));
@@ -191,7 +193,9 @@ function curveOf(given: ProcessAnswer, document: PlaygroundDocument): AnswerCurv
     ...(own === undefined || isDoubted || estimateOwn(answer)
       ? []
       : [toDot({ label: ownLabel, colourIndex: 0, agents: system.agents }, own)]),
-    ...(stale.includes('curve') ? [] : lines.slice(1).map((line) => toDot(line, valueAtSize(line)))),
+    ...(stale.includes('curve')
+      ? []
+      : lines.slice(1).flatMap((line) => valueAtSize(line).map((value) => toDot(line, value)))),
   ];
   const isNamed = finding && !isDoubted && !stale.includes('finding') && finding.size <= end;
   const comparison = validComparison(answer);
