@@ -28,7 +28,7 @@ export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
   // Its rows say what it is, and its figures need the room.
   const isOnlyDesign = buildsDesign(display) && name === undefined && pinned.length === 0;
   const runStyle = useRunStyle();
-  useImperativeHandle(ref, () => ({ run: 0, runName, header: figure }));
+  useImperativeHandle(ref, () => ({ run: 0, runName: isOnlyDesign ? '' : runName, header: figure }));
   return (
     <div className="playground-lone-header" style={runStyle(0)}>
       {!isOnlyDesign && <span className="playground-run-name">{runName}</span>}
