@@ -3,11 +3,11 @@ import { expect, test } from '../playground/fixture.ts';
 
 const rows = (count: number, name: string, ...attempts: string[]): string[] =>
   Array.from({ length: count }, (_, task) =>
-    attempts.map((row, i) => `${name}${task},${i + 1},${row}`),
+    attempts.map((row, i) => `cheap,${name}${task},${i + 1},${row}`),
   ).flat();
 
 const LOG = [
-  'task,attempt,correct,verdict',
+  'model,task,attempt,correct,verdict',
   ...rows(54, 'right', '1,approved'),
   ...rows(6, 'doubted', '1,rejected', '1,approved'),
   ...rows(8, 'missed', '0,approved'),
@@ -24,7 +24,6 @@ test('a dropped log gives a workflow its rates, in one step of Undo', async ({ p
   const dialog = page.getByRole('dialog');
   await expect(dialog.getByRole('row', { name: /^Retry success/ })).toContainText(/0\.42×.*8 of 32/);
   await expect(dialog.getByRole('button', { name: 'Use these rates' })).toBeDisabled();
-  await playground.picker('Worker’s model').selectOption('Cheap');
   await playground.picker('A row was').selectOption('A whole job');
   await playground.picker('Reviewer’s model').selectOption('Strong');
   await dialog.getByRole('button', { name: 'Use these rates' }).click();

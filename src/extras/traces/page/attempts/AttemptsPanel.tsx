@@ -143,7 +143,9 @@ function Results({ source, isKindUnclear }: Omit<Required<AttemptsRequest>, 'nam
           {describeGains(shown)} {rates ? describeRetries(rates) : describeNewTasks(shown)}
         </output>
       )}
-      {rates && <RetryResults rates={rates} target={workflow} />}
+      {shown && rates && (
+        <RetryResults key={shown.model} model={shown.model} rates={rates} target={workflow} />
+      )}
       {[...new Set(notes)].map((note) => (
         <p key={note} className="report-note">
           {note}

@@ -57,8 +57,15 @@ function RolePickers({ label, workflow, names, choice, onChange }: RolePickersPr
   );
 }
 
+interface RateFormProps {
+  /** As the log names it. */
+  model: string;
+  rates: MeasuredRates;
+  target: OpenWorkflow;
+}
+
 /** Asks which roles and models a log is about, and gives them its rates. */
-export function RateForm({ rates, target }: { rates: MeasuredRates; target: OpenWorkflow }): ReactNode {
+export function RateForm({ model, rates, target }: RateFormProps): ReactNode {
   const { workflow, width } = target;
   const { nodes } = workflow;
   const roles = Object.keys(nodes).filter((name) => name !== START);
@@ -66,9 +73,9 @@ export function RateForm({ rates, target }: { rates: MeasuredRates; target: Open
   const makers = roles.filter((name) => !checks.includes(name) && !nodes[name].instant);
   const retried = listRetriedRoles(workflow);
   const hasVerdicts = Boolean(rates.catches ?? rates.falseRejections);
-  const [maker, setMaker] = useState(
-    choiceOf(workflow, makers.find((name) => retried.includes(name)) ?? makers[0]),
-  );
+  const likeliest = choiceOf(workflow, makers.find((name) => retried.includes(name)) ?? makers[0]);
+  const loggedModel = MODELS.find(({ value }) => value === model.toLowerCase())?.value;
+  const [maker, setMaker] = useState({ ...likeliest, model: loggedModel ?? likeliest.model });
   const [reviewer, setReviewer] = useState(choiceOf(workflow, checks[0]));
   const [isPart, setIsPart] = useState<boolean>();
   const [error, setError] = useState('');

@@ -37,9 +37,11 @@ function RetryChart({ curve }: Pick<MeasuredRates, 'curve'>): ReactNode {
 
 /** The rates that a log gives, how well they predict it, and the way into the workflow on screen, if there is one. */
 export function RetryResults({
+  model,
   rates,
   target,
 }: {
+  model: string;
   rates: MeasuredRates;
   target: OpenWorkflow | null;
 }): ReactNode {
@@ -58,7 +60,7 @@ export function RetryResults({
           </p>
         ))}
         {target ? (
-          <RateForm rates={rates} target={target} />
+          <RateForm model={model} rates={rates} target={target} />
         ) : (
           <p>To use these rates, drop the log on a workflow.</p>
         )}
