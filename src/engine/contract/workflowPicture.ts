@@ -18,7 +18,7 @@ export const copyStyles = {
   rejected: { label: 'Backing off after a 429', colour: 'wrong', glyph: '↻' },
   right: { label: 'Right', colour: 'blue', glyph: '✓' },
   wrong: { label: 'Wrong', colour: 'wrong', glyph: '!' },
-  stillWrong: { label: 'Still wrong', colour: 'wrong', glyph: '!!' },
+  stillWrong: { label: 'Still wrong', colour: 'wrong', glyph: '≠' },
   checked: { label: 'Checked', colour: 'ink' },
   caught: { label: 'Caught and redone', colour: 'wrong', pale: true, glyph: '↻' },
   doubted: { label: 'Right, but redone', colour: 'grey', pale: true, glyph: '↻' },
