@@ -113,3 +113,36 @@ it.each([
   const result = drawReplay(replayer, { ...unchanged, ...changes });
   expect(describeResult(result, replayer.targets.list, 12, 12)).toBe(sentence);
 });
+
+describe('limits and retries', () => {
+  it('allows that calls after a pause were paced by a rate limit', () => {
+    const paced = calls(['a', 0, 4], ['a', 10, 14], ['a', 20, 24]);
+    const { prediction, savings, warnings } = replayTrace(paced, { speed: { a: 2 } });
+    expect(prediction.medianSeconds).toEqual({ value: 18, low: 18, high: 22 });
+    expect(savings).toMatchObject([{ seconds: 2, atMost: 6 }]);
+    expect(warnings).toContainEqual(expect.stringContaining('rate limit'));
+    expect(seconds(paced, {})).toEqual({ value: 24, low: 24, high: 24 });
+  });
+
+  it('keeps what is saved long before such a pause', () => {
+    const late = calls(['plan', 0, 100], ['a', 100, 104], ['a', 110, 114]);
+    expect(seconds(late, { speed: { plan: 2 } })).toEqual({ value: 64, low: 64, high: 64 });
+  });
+
+  it('allows that a failed request gets no faster', () => {
+    const { trace } = readSpans(
+      span('a', 0, 94, agent('a')),
+      span('a/1', 0, 90, { ...call(), 'error.type': 'timeout' }),
+      span('a/2', 90, 94, call()),
+    );
+    const { prediction, warnings } = replayTrace(trace, { speed: { a: 2 } });
+    expect(prediction.medianSeconds).toMatchObject({ low: 47, high: 92 });
+    expect(warnings).toContainEqual(expect.stringContaining('Failed requests'));
+  });
+
+  it('allows that runs had only queued, if the limit is raised', () => {
+    const pool = calls(['w 1', 0, 4], ['w 2', 0, 4], ['w 3', 4, 8], ['w 4', 4, 8], ['writer', 8, 9]);
+    expect(seconds(pool, { concurrency: 4 })).toEqual({ value: 9, low: 5, high: 9 });
+    expect(seconds(pool, { concurrency: 2 })).toEqual({ value: 9, low: 9, high: 9 });
+  });
+});

@@ -6,6 +6,7 @@ import { subtract, totalLength, union } from '../intervals.ts';
 import { MAIN_AGENT } from '../model.ts';
 import { nameTarget } from './describe.ts';
 import { RANKED_SPEED, type Replayer, type Saving } from './replayer.ts';
+import { isFailedRequest } from './throttling.ts';
 
 /** Less than this share of the working time is not worth a sentence. */
 const MIN_SHARE = 0.05;
@@ -39,6 +40,13 @@ export function listCaveats(replayer: Replayer, savings: readonly Saving[] = rep
     spans.some(({ kind, hasUnrecordedTools }) => kind === 'tool' || hasUnrecordedTools)
   )
     caveats.push('The log counts a tool’s time as part of a model call, so a faster model saves less.');
+  if (
+    replayer.throttled.size > 0 &&
+    savings.some(({ seconds, atMost }) => atMost - seconds > MIN_SHARE * atMost)
+  )
+    caveats.push(
+      'Model calls after a pause or a failed request may have waited for a rate limit, so a change may save less.',
+    );
   const mention = (seconds: number, describe: (time: string) => string): void => {
     if (seconds > MIN_SHARE * totalLength(timing.active)) caveats.push(describe(formatDuration(seconds)));
   };
@@ -54,6 +62,10 @@ export function listCaveats(replayer: Replayer, savings: readonly Saving[] = rep
       (time) => `The log cannot tell work from ${wait} in ${time} of ${names}, so that time is not ranked.`,
     );
   }
+  mention(
+    totalLength(union(steps.filter((step) => isFailedRequest(trace, step)))),
+    (time) => `Failed requests and retries take ${time}, which a faster model may not shorten.`,
+  );
   mention(
     timing.otherWait,
     (time) => `Waiting for timers, or for work that is not in the log, takes ${time}.`,

@@ -12,6 +12,7 @@ import { countPeak } from '../intervals.ts';
 import type { Trace } from '../model.ts';
 import { getOrCreate } from '../values.ts';
 import {
+  type Conditions,
   createScheduler,
   loosenNeeds,
   type Needs,
@@ -20,6 +21,7 @@ import {
   type Scheduler,
 } from './schedule.ts';
 import { findRuns, findTargets, type Target, type Targets } from './targets.ts';
+import { findQueuedAgents, findThrottledCalls, isFailedRequest } from './throttling.ts';
 
 /**
  * Under a limit on concurrency, the order of calls that start almost together matters, and the trace does not show
@@ -46,7 +48,7 @@ export interface Changes {
 }
 
 export interface Outcome {
-  /** The range covers the order of simultaneous calls, and whether steps waited for all that ended before them. */
+  /** The range covers the order of simultaneous calls, what each step waited for, and possible rate limits. */
   seconds: Bounded;
   /** The result depends on waits that the trace does not show. */
   isAmbiguous: boolean;
@@ -58,7 +60,7 @@ export interface Outcome {
 
 /** The seconds that a target would save if it were twice as fast. */
 export interface Saving extends Target {
-  /** If each step waited for all that ended just before it, and all time that may be a wait is one. */
+  /** If each step waited for all that ended just before it, all time that may be a wait is one, and rate limits hold. */
   seconds: number;
   /** If it waited only for the last of them and its copies, and that time is work. */
   atMost: number;
@@ -81,6 +83,8 @@ function listCriticalPath({ steps }: Trace, { ends, blockers }: Schedule): numbe
 export class Replayer {
   readonly trace: Trace;
   readonly targets: Targets;
+  /** See `findThrottledCalls`. */
+  readonly throttled: ReadonlyMap<number, number>;
   /** The most that each step can have waited for. */
   private readonly strictNeeds: Needs;
   /** The least that each step can have waited for. */
@@ -95,7 +99,10 @@ export class Replayer {
     this.targets = findTargets(trace);
     this.strictNeeds = trace.steps.map(({ needs }) => needs);
     this.looseNeeds = trace.hasLinks ? this.strictNeeds : loosenNeeds(trace, this.targets.ofStep);
-    this.doubtfulSteps = range(trace.steps.length).filter((step) => trace.steps[step].mayIncludeWait);
+    this.doubtfulSteps = trace.steps.flatMap((step, index) =>
+      step.mayIncludeWait || isFailedRequest(trace, step) ? index : [],
+    );
+    this.throttled = findThrottledCalls(trace);
   }
 
   /** The timing of the recording, which is analyzed on first use. */
@@ -111,15 +118,16 @@ export class Replayer {
     return countPeak(calls, CLOCK_TOLERANCE);
   }
 
-  /** The speed of each step. With `onlyKnownWork`, one that may be a wait keeps its time. */
-  private toStepSpeeds(speeds: Changes['speeds'], onlyKnownWork: boolean): Float64Array {
+  /** With `onlyKnownWork`, a step that may be a wait keeps its time, and every possible rate limit holds. */
+  private toConditions(speeds: Changes['speeds'], onlyKnownWork: boolean): Conditions {
     const { ofStep } = this.targets;
     const ofSteps = new Float64Array(ofStep.length).fill(1);
     for (const [target, speed] of speeds)
       for (let step = ofStep.indexOf(target); step >= 0; step = ofStep.indexOf(target, step + 1))
         ofSteps[step] = speed;
-    if (onlyKnownWork) for (const step of this.doubtfulSteps) ofSteps[step] = 1;
-    return ofSteps;
+    if (!onlyKnownWork) return { speeds: ofSteps };
+    for (const step of this.doubtfulSteps) ofSteps[step] = 1;
+    return { speeds: ofSteps, throttled: this.throttled };
   }
 
   /** The scheduler of the strict or the loose needs, which is prepared once. */
@@ -139,27 +147,45 @@ export class Replayer {
       recorded,
     );
     const schedule = needs === recorded ? this.schedulerOf(needs) : createScheduler(trace, needs);
-    const stepSpeeds = this.toStepSpeeds(speeds, onlyKnownWork);
-    const unlimited = schedule({ speeds: stepSpeeds });
+    const conditions = this.toConditions(speeds, onlyKnownWork);
+    const unlimited = schedule(conditions);
     if (concurrency === 0 || this.peakOf(unlimited) <= concurrency) return [unlimited];
     const limit = { calls: concurrency, chance: new Chance(1, 'order of arrival') };
     const orders = Math.min(MAX_ORDERS, Math.max(MIN_ORDERS, Math.floor(MAX_PLAYED_STEPS / needs.length)));
     return range(orders)
-      .map(() => schedule({ speeds: stepSpeeds, limit }))
+      .map(() => schedule({ ...conditions, limit }))
       .toSorted((a, b) => a.seconds - b.seconds);
+  }
+
+  /** Under a limit above the recorded peak, the schedules in which an agent's runs had only queued for a lower one. */
+  private playUnqueued(changes: Changes): Schedule[] {
+    const { trace, targets } = this;
+    const calls = trace.steps.filter(({ kind }) => kind === 'llm');
+    // Further groups could wait for the user's own in a cycle.
+    if (trace.hasLinks || changes.concurrency === 0 || changes.parallel.length > 0) return [];
+    if (changes.concurrency <= countPeak(calls, CLOCK_TOLERANCE)) return [];
+    return findQueuedAgents(trace, targets).flatMap((agent) =>
+      this.play(this.strictNeeds, { ...changes, parallel: [[agent]] }),
+    );
   }
 
   replay(changes: Changes): Outcome {
     const strictSchedules = this.play(this.strictNeeds, changes);
     const looseSchedules = this.play(this.looseNeeds, changes);
+    const unqueued = this.playUnqueued(changes);
     const schedule = middleOf(strictSchedules);
     const loose = middleOf(looseSchedules);
-    const cautious = this.doubtfulSteps.length > 0 ? this.play(this.strictNeeds, changes, true) : [];
-    const times = [...strictSchedules, ...looseSchedules, ...cautious].map(({ seconds }) => seconds);
+    const hasDoubts = this.doubtfulSteps.length > 0 || this.throttled.size > 0;
+    const cautious = hasDoubts ? this.play(this.strictNeeds, changes, true) : [];
+    const times = [...strictSchedules, ...looseSchedules, ...unqueued, ...cautious].map(
+      ({ seconds }) => seconds,
+    );
     const { seconds: value } = schedule;
     return {
       seconds: { value, low: min(times) ?? value, high: max(times) ?? value },
-      isAmbiguous: Math.abs(loose.seconds - value) > Math.max(CLOCK_TOLERANCE, NEGLIGIBLE_SHARE * value),
+      isAmbiguous: [loose, ...unqueued].some(
+        ({ seconds }) => Math.abs(seconds - value) > Math.max(CLOCK_TOLERANCE, NEGLIGIBLE_SHARE * value),
+      ),
       peak: this.peakOf(schedule),
       schedule,
     };
@@ -178,8 +204,8 @@ export class Replayer {
 
   /** The seconds by which the run is shorter if one target is `RANKED_SPEED` times as fast. */
   private measureSaving(schedule: Scheduler, target: number, onlyKnownWork: boolean): number {
-    const speeds = this.toStepSpeeds(new Map([[target, RANKED_SPEED]]), onlyKnownWork);
-    return Number(Math.max(0, this.trace.length - schedule({ speeds }).seconds).toFixed(3));
+    const conditions = this.toConditions(new Map([[target, RANKED_SPEED]]), onlyKnownWork);
+    return Number(Math.max(0, this.trace.length - schedule(conditions).seconds).toFixed(3));
   }
 
   /** The largest saving first, except that a doubtful tool never leads. Only time on the critical path can be saved. */
@@ -188,7 +214,7 @@ export class Replayer {
     const scheduleStrictly = this.schedulerOf(this.strictNeeds);
     const scheduleLoosely = this.schedulerOf(this.looseNeeds);
     const total = this.sumByTarget(trace.steps.keys());
-    const unchanged = scheduleStrictly({ speeds: this.toStepSpeeds(new Map(), false) });
+    const unchanged = scheduleStrictly(this.toConditions(new Map(), false));
     const critical = this.sumByTarget(listCriticalPath(trace, unchanged));
     const doubtful = this.sumByTarget(this.doubtfulSteps);
     const canLead = (target: number): boolean =>

@@ -29,6 +29,8 @@ export interface Conditions {
   speeds: Float64Array;
   /** The most model calls in progress, with the source of their order among near ties. */
   limit?: { calls: number; chance: Chance };
+  /** Steps that a rate limit holds back. Each starts at least as long after the step that it maps to as it did. */
+  throttled?: ReadonlyMap<number, number>;
 }
 
 /** The need that ended last in the recording, or NO_STEP. */
@@ -126,13 +128,15 @@ class Playback {
   private readonly plans: readonly Plan[];
   private readonly speeds: Conditions['speeds'];
   private readonly limit: Conditions['limit'];
+  private readonly throttled: Conditions['throttled'];
 
-  constructor(trace: Trace, needs: Needs, plans: readonly Plan[], { speeds, limit }: Conditions) {
+  constructor(trace: Trace, needs: Needs, plans: readonly Plan[], { speeds, limit, throttled }: Conditions) {
     this.trace = trace;
     this.needs = needs;
     this.plans = plans;
     this.speeds = speeds;
     this.limit = limit;
+    this.throttled = throttled;
     this.starts = new Float64Array(plans.length);
     this.ends = new Float64Array(plans.length);
     this.blockers = new Int32Array(plans.length).fill(NO_STEP);
@@ -194,6 +198,9 @@ class Playback {
     const { due, readyAt } = this.plans[step];
     // The recorded time is shifted, so that an unchanged step keeps it exactly.
     starts[step] = due + (this.readyAt[step] - readyAt);
+    const first = this.throttled?.get(step);
+    if (first !== undefined)
+      starts[step] = Math.max(starts[step], due + (starts[first] - this.plans[first].start));
     enqueue(this.readySteps, starts[step] + (limit ? ORDER_JITTER * limit.chance.uniform() : 0), step);
   }
 
