@@ -7,6 +7,7 @@ import { MenuItem } from '../common/MenuItems.tsx';
 import { askFirstStore, toggleAskFirst } from '../common/store/askFirst.ts';
 import { openHelp, openSearch, openYourWork } from '../common/store/dialogs.ts';
 import { placesStore, type SectionId } from '../common/store/route.ts';
+import { backupStore } from '../common/store/work/backup.ts';
 import type { SlotRefs } from '../common/useSlots.ts';
 import { sections } from './sections.ts';
 
@@ -42,6 +43,7 @@ export function Header({
 }: HeaderProps): ReactNode {
   const entries = useEntries(current);
   const { isOn: isAskingFirst, askAgain } = useStore(askFirstStore);
+  const { isOffered } = useStore(backupStore);
   const links = (className?: string): ReactNode =>
     entries.map(({ label, hash, isCurrent, staysOnPhone }) => (
       <a
@@ -104,6 +106,7 @@ export function Header({
         <Menu label={<Ellipsis />} name="Main menu" className="text-button" rows={menuRows} />
       </div>
       {askAgain && <HeaderAction label="Ask again" onSelect={askAgain} />}
+      {isOffered && <HeaderAction label="Back up" onSelect={openYourWork} />}
     </header>
   );
 }

@@ -6,6 +6,7 @@ import { announce } from '../../common/store/announce.ts';
 import { closeDialog, dialogStore } from '../../common/store/dialogs.ts';
 import { showError } from '../../common/store/errors.ts';
 import { navigate } from '../../common/store/route.ts';
+import { backupStore } from '../../common/store/work/backup.ts';
 import {
   deleteItem,
   emptyDeleted,
@@ -214,6 +215,7 @@ function Transfer({ hasItems }: { hasItems: boolean }): ReactNode {
 export function YourWork(): ReactNode {
   const all = listWork(useStore(itemStore));
   const [openedAt] = useState(Date.now);
+  const [{ isOffered }] = useState(backupStore.getState);
   const [query, setQuery] = useState('');
   // A blocked database has nothing to adopt.
   useEffect(() => void adoptStrays().catch(() => null), []);
@@ -225,7 +227,8 @@ export function YourWork(): ReactNode {
     <div className="work">
       <p className="muted">
         {all.length === 0 && 'Nothing yet. '}Your scenarios, programs, lessons and answers are saved as you
-        go, in this browser only. Download all keeps a copy, which another browser can open.
+        go, in this browser only{isOffered && ', which may erase them'}. Download all keeps a copy, which
+        another browser can open.
       </p>
       <Transfer hasItems={all.length > 0} />
       {all.length >= MIN_FILTERED_ROWS && (

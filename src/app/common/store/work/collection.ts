@@ -5,6 +5,7 @@ import { downloadFile, fileNameOf } from '../../download.ts';
 import { showError } from '../errors.ts';
 import { dismissNotice, showNotice } from '../notices.ts';
 import type { WorkFile } from './archive.ts';
+import { protectWork } from './backup.ts';
 import {
   awaitsBody,
   eraseItem,
@@ -93,15 +94,6 @@ export function emptyDeleted(items: readonly WorkItem[]): void {
   retryUnsaved();
 }
 
-let hasAskedToPersist = false;
-
-/** Asks the browser not to clear this site's storage when the disk runs low. Firefox asks the user. */
-function askToPersist(): void {
-  // A page that is served without HTTPS has no `navigator.storage`.
-  if (!hasAskedToPersist) navigator.storage?.persist().catch(() => false);
-  hasAskedToPersist = true;
-}
-
 /** Call this once for each kind. */
 export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkCollection<T> {
   const isBody = (body: unknown): body is T => isObject(body) && rules.isValid(body);
@@ -178,7 +170,7 @@ export function openCollection<T>(kind: WorkKind, rules: WorkRules<T>): WorkColl
       updatedAt,
       revision,
     });
-    if (summary.tag !== 'minor') askToPersist();
+    if (summary.tag !== 'minor') protectWork();
   }
 
   function adopt(bodyKey: string, body: unknown): boolean {

@@ -2,6 +2,7 @@
 import { timeFormat } from 'd3';
 import { downloadFile } from '../../../common/download.ts';
 import { packItems } from '../../../common/store/work/archive.ts';
+import { withdrawOffer } from '../../../common/store/work/backup.ts';
 import type { WorkRow } from '../../../common/store/work/collection.ts';
 import { listKeys, readValues, takeStrayBackups } from '../../../common/store/work/database.ts';
 import {
@@ -57,6 +58,7 @@ export async function downloadAll(isLeftOut: (item: WorkItem) => boolean = () =>
     'application/octet-stream',
     text,
   );
+  withdrawOffer();
 }
 
 /** Lists what the database has although localStorage does not know of it, as after a crash during a first visit. */
