@@ -8,14 +8,12 @@ import {
 import { listUses, type Use } from '../../engine/modules/environments/workloads/learningTeam/time.ts';
 import type { ExampleAnswer } from './answer.ts';
 import { type DesignResult, say, type Wording } from './finding.ts';
-import { doublingFactor, findEnough, lastPoint, sizeOf } from './lines.ts';
+import { doublingFactor, lastPoint, sizeOf } from './lines.ts';
 
 /** An added agent adds less if it adds at most this share of what one did on average in a team of half the size. */
 const LESS = 0.8;
 /** If the last doubling of the team multiplies its output by less than this, the output has stopped growing. */
 const STALLS = 1.15;
-/** A team that has stalled is large enough with this share of its final output. */
-const ENOUGH = 0.9;
 
 /** A lead that is busy for this percentage of the time limits a team that has stalled. */
 const SATURATED = 90;
@@ -58,8 +56,10 @@ function wordGrowth(team: DesignResult): Wording {
   if (peak !== undefined) return say`The team solves most with about ${sizeOf(peak)}.`;
   if (!hasStalled(team))
     return slowsDown(team) ? say`More agents add less and less.` : say`More agents keep solving more.`;
-  const enough = findEnough(team, (mean) => mean >= ENOUGH * lastPoint(team).mean) ?? lastPoint(team).at;
-  return say`Beyond about ${sizeOf(enough)}, more add little.`;
+  // The best size need not be the last, even where the fall after it is too small for a peak.
+  const best = Math.max(...team.points.map(({ mean }) => mean));
+  const enough = team.points.find(({ mean }) => STALLS * mean > best) ?? lastPoint(team);
+  return say`Beyond about ${sizeOf(enough.at)}, more add little.`;
 }
 
 function wordLoss(team: DesignResult): Wording {

@@ -4,6 +4,8 @@ import { blankSurface } from '../../../src/app/views/drawing/draw/surface.ts';
 import { flowPanel } from '../../../src/app/views/environment/draw/flow/panel.ts';
 import type { FlowOf } from '../../../src/app/views/environment/draw/flow/shared.ts';
 import { teamRows } from '../../../src/content/examples/designATeam.ts';
+import { answerDesign } from '../../../src/content/examples/designATeamResult.ts';
+import type { CardFinding } from '../../../src/content/examples/finding.ts';
 import type { Obstacle } from '../../../src/content/schema/display.ts';
 import type { Scenario } from '../../../src/engine/contract/scenario.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
@@ -166,6 +168,17 @@ it.each<[string[], Settings, string]>([
   const { text } = stateResults(setup, await runner.measure(scalingStudies(setup), 'curve'));
   expect(text).toContain(sentence);
   expect(text.includes('more add little')).toBe(labels.includes('Orchestrator'));
+});
+
+it('measures what more agents add against the best size, and not the last', () => {
+  const points = Object.entries({ 16: 3.9, 32: 6.2, 48: 7.5, 64: 6.9 }).map(([at, mean]) => ({
+    at: Number(at),
+    mean,
+    metric: () => 10,
+  }));
+  const current = { points, now: points[0], shape: {} };
+  const wording = answerDesign.word!({ current } as unknown as CardFinding);
+  expect(JSON.stringify(wording)).toMatch(/Beyond about \D*48/);
 });
 
 describe('the page', () => {
