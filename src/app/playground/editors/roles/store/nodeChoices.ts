@@ -132,7 +132,10 @@ export function listNodeChoices(workflow: Workflow, name: string): NodeChoice[] 
   const specs: ChoiceSpec[] = [];
   if (name !== START) specs.push(modelChoice(workflow, name));
   if (name !== START && !present.instant) {
-    if (hasCopies(present) && (!present.check || present.ask?.includes('meeting')))
+    if (
+      hasCopies(present) &&
+      (!present.check || present.work !== undefined || present.ask?.includes('meeting'))
+    )
       specs.push(workChoice(workflow, name));
     specs.push(fanOutChoice(workflow, name), ...readingChoice(workflow, name));
   }

@@ -24,6 +24,8 @@ export interface Result {
   makers: readonly number[];
   work: Work;
   parts: readonly Part[];
+  /** Where copies have just voted: whether each was wrong. They all count if other voters join them. */
+  votes?: readonly boolean[];
   given: Given;
   /** The visits that have sent it back, and whose nodes it has not reached again. */
   sentBackBy: readonly number[];
@@ -52,14 +54,27 @@ export function isMajority(votes: readonly boolean[], uniform: () => number): bo
   return lead > 0 || (lead === 0 && uniform() < 0.5);
 }
 
+/** The probability that most of `count` independent votes are true, if each is with probability `p`. */
+export function majorityChance(p: number, count: number): number {
+  // By the number of true votes so far.
+  let chances = [1];
+  for (let vote = 0; vote < count; vote++) {
+    const before = chances;
+    chances = [...before, 0].map((chance, trues) => (1 - p) * chance + p * (before[trues - 1] ?? 0));
+  }
+  return chances.reduce((sum, chance, trues) => sum + (chance * (1 + Math.sign(2 * trues - count))) / 2, 0);
+}
+
 /** The parts of the result that different results become. */
 function meet(results: readonly Result[], meeting: Meeting, uniform: () => number): Part[] {
-  const errors = results.map(isWrong);
-  if (meeting === 'all') return [createPart(errors.includes(true))];
-  if (meeting === 'majority') return [createPart(isMajority(errors, uniform))];
+  if (meeting === 'all') return [createPart(results.some(isWrong))];
+  // An arrow may also bring the request itself, which is neither a vote nor a choice.
+  const answers = results.filter(({ makers }) => makers.length > 0);
+  const votes = answers.flatMap((answer) => answer.votes ?? isWrong(answer));
+  if (meeting === 'majority') return [createPart(isMajority(votes, uniform))];
   // A check takes the first that it approves, and the order in which a chart lists its paths must not matter.
   const shuffled: Part[] = [];
-  for (const error of errors)
+  for (const error of answers.map(isWrong))
     shuffled.splice(Math.floor(uniform() * (shuffled.length + 1)), 0, createPart(error));
   return shuffled;
 }

@@ -13,6 +13,7 @@ import {
   isMajority,
   isWrong,
   listWrongTasks,
+  majorityChance,
   merge,
   type Part,
   type Result,
@@ -85,8 +86,8 @@ export class Results {
     const { written } = this.plan.nodes[node];
     const input = this.gatherInput(node, sources);
     if (written.accuracy !== undefined) return this.make(node, written.accuracy, input, copies);
-    if (written.check) return this.judge(node, written.check, input);
-    this.record(node, input);
+    if (written.check) return this.judge(node, written.check, input, copies);
+    this.record(node, input.votes ? { ...input, votes: undefined } : input);
     return {};
   }
 
@@ -172,8 +173,8 @@ export class Results {
       if (!kept[copy]) made.set(copy, parts[copy].isWrong);
     }
     if (hasSeparateTasks(written)) this.tasks = parts;
-    if (work === 'vote')
-      parts = [createPart(isMajority([...made.values()], () => this.luck.uniform(2 * node + 1)))];
+    const votes = work === 'vote' ? [...made.values()] : undefined;
+    if (votes) parts = [createPart(isMajority(votes, () => this.luck.uniform(2 * node + 1)))];
     const makers = earlier.includes(node) ? earlier : [...earlier, node];
     const { sentBackBy } = input;
     this.record(node, {
@@ -181,6 +182,7 @@ export class Results {
       makers,
       work,
       parts,
+      votes,
       given,
       sentBackBy,
       rejected: [],
@@ -189,18 +191,20 @@ export class Results {
     return { made };
   }
 
-  private judge(node: number, { catches, falseRejections }: Check, input: Result): Verdict {
+  private judge(node: number, { catches, falseRejections }: Check, input: Result, copies: number): Verdict {
+    const voters = this.plan.nodes[node].written.work === 'vote' ? copies : 1;
+    const [pCatch, pDoubt] = [catches, falseRejections].map((rate) =>
+      majorityChance(this.rateAt(node, rate), voters),
+    );
     const { work, parts } = input;
     const open = parts.filter(({ approvedBy }) => !approvedBy.includes(node));
-    const pNone = 1 - this.rateAt(node, falseRejections);
+    const pNone = 1 - pDoubt;
     const doubts = drawErrors(this.luck, 2 * node, pNone, open.length, work === 'total' ? parts.length : 1);
     // The rejections of an earlier check stand until a branch has sent them back.
     const rejected = input.isSentBack ? [] : input.rejected.slice();
     for (let index = 0; index < open.length; index++) {
       const part = open[index];
-      const isRejected = part.isWrong
-        ? this.luck.uniform(2 * node + 1) < this.rateAt(node, catches)
-        : doubts[index];
+      const isRejected = part.isWrong ? this.luck.uniform(2 * node + 1) < pCatch : doubts[index];
       if (!isRejected) part.approvedBy.push(node);
       else if (!rejected.includes(part)) rejected.push(part);
     }
