@@ -3,6 +3,7 @@ import { MAX_PINNED_RUNS } from '../content/schema/document.ts';
 import type { Choice, Scenario } from '../engine/contract/scenario.ts';
 import { findStrongCatches } from '../engine/contract/strongCatches.ts';
 import type { Amount, Workflow } from '../engine/contract/workflow.ts';
+import { listOpenQuestions } from '../engine/contract/workflowArrows.ts';
 import { hasAccuracy, hasCopies, hasSeparateTasks } from '../engine/contract/workflowRates.ts';
 
 /** The JSON of the user's own workflow, or an empty text. */
@@ -112,6 +113,11 @@ export function workflowFactsOf(environment: Choice): WorkflowFacts | undefined 
 
 export const hasAssumedKinds = ({ environment }: Scenario): boolean =>
   workflowFactsOf(environment)?.hasAssumedKinds ?? false;
+
+export function hasOpenQuestions({ environment }: Scenario): boolean {
+  const workflow = workflowFactsOf(environment)?.workflow;
+  return workflow !== undefined && listOpenQuestions(workflow).length > 0;
+}
 
 /** Whether the scenario is a workflow whose runs are right or wrong. */
 export const isRatedWorkflow = ({ environment }: Scenario): boolean =>

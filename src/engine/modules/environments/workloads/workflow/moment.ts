@@ -3,6 +3,7 @@
  * starts, so the pictures must leave out what is still to come.
  */
 import { formatFixed } from '../../../../contract/format.ts';
+import { listOpenQuestions } from '../../../../contract/workflowArrows.ts';
 import type { CopyState } from '../../../../contract/workflowPicture.ts';
 import { criticalPath } from './criticalPath.ts';
 import type { Span } from './provider.ts';
@@ -22,7 +23,16 @@ export interface Moment {
   criticalCalls: Set<number>;
 }
 
-export function momentOf({ run, startedAt, isRunning }: WorkflowState, now: number): Moment {
+/** While a question is open, what is right or wrong rests on a guess, and is not shown. */
+const withoutResults = (run: Run): Run => ({
+  ...run,
+  visits: run.visits.map((visit) => ({ ...visit, verdict: undefined })),
+  outcome: undefined,
+});
+
+export function momentOf(state: WorkflowState, now: number): Moment {
+  const { plan, startedAt, isRunning } = state;
+  const run = listOpenQuestions(plan.workflow).length > 0 ? withoutResults(state.run) : state.run;
   const time = isRunning ? Math.min(now - startedAt, run.seconds) : run.seconds;
   const spans = run.spans.filter(({ from }) => from <= time);
   const criticalVisits = criticalPath(run, isRunning ? latestVisit(run, time) : run.lastVisit);
