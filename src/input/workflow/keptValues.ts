@@ -13,6 +13,7 @@ import { asLaw, withCopies } from './copies.ts';
 import { matchNodes } from './matching.ts';
 import { workKindOf, withWorkKind } from './nodeKinds.ts';
 import { listPredecessors, readsOutputs, renameOutputs } from './predecessors.ts';
+import { readCopies } from './vocabulary.ts';
 import { boundLoops, findJoins, mapNodes } from './wiring.ts';
 
 const AMOUNTS = ['seconds', 'input', 'output'] as const;
@@ -49,6 +50,12 @@ const confirm = (node: WorkflowNode, ...fields: string[]): WorkflowNode => ({
 function settle(node: WorkflowNode, field: AssumableField, topic: Topic): WorkflowNode {
   const ask = node.ask?.filter((other) => other !== topic);
   return { ...confirm(node, field), ask: ask?.length ? ask : undefined };
+}
+
+/** A label that now states another number of copies overrules the earlier one. */
+function withStatedCopies(before: WorkflowNode, { copies }: WorkflowNode, label: string): WorkflowNode {
+  const isRestated = copies !== undefined && readCopies(label) !== readCopies(before.label ?? '');
+  return isRestated ? withCopies(before, { copies }) : before;
 }
 
 function keepNode({ nodes }: Workflow, name: string, before: WorkflowNode): WorkflowNode {
@@ -90,14 +97,18 @@ function describeArrows({ next = [] }: WorkflowNode): string {
 }
 
 /** Whether the user has said when the node's arrows are taken. A workflow without ids may hold guesses that are not marked. */
-const hasChosenArrows = (before: WorkflowNode, fresh: WorkflowNode): boolean =>
-  !before.assumed?.includes('when') &&
-  !before.ask?.includes('rejection') &&
-  (before.id !== undefined || !hasVerdicts(fresh));
+function hasChosenArrows(before: WorkflowNode, fresh: WorkflowNode, label: string): boolean {
+  const { assumed = [], ask = [], id } = before;
+  if (assumed.includes('when') || ask.includes('rejection')) return false;
+  if (id === undefined && hasVerdicts(fresh)) return false;
+  // Without conditions, the arrows may only have followed from the node's earlier words.
+  const hasConditions = hasVerdicts(before) || before.next?.some(({ ifUsedUp }) => ifUsedUp) === true;
+  return hasConditions || (before.label === label && !assumed.includes('routing'));
+}
 
 /** While the chart draws the same arrows, they keep the meaning that the user has given them. Limits are the chart's. */
-function keepConditions(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
-  if (describeArrows(node) !== describeArrows(before) || !hasChosenArrows(before, node)) return node;
+function keepConditions(node: WorkflowNode, before: WorkflowNode, label: string): WorkflowNode {
+  if (describeArrows(node) !== describeArrows(before) || !hasChosenArrows(before, node, label)) return node;
   const next = before.next?.map((branch): Branch => {
     const { atMost, afresh, ends } = findTwin(node, branch) ?? branch;
     return branch.added ? branch : { ...branch, atMost, afresh, ends };
@@ -114,13 +125,15 @@ function keepEndings(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
   return confirm({ ...node, next }, 'ends');
 }
 
-/** Where the new chart leaves open the repeats or probabilities of the same arrows, those that the user gave stay. */
+/** Where the new chart says nothing new about the repeats or probabilities of the same arrows, those that the user gave stay. */
 function keepBranches(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
   const { next = [], assumed = [] } = node;
   const earlier = next.map((branch) => findTwin(before, branch));
   const isGiven = (key: 'loop' | 'next'): boolean => assumed.includes(key) && !before.assumed?.includes(key);
+  const isRestated = next.some(({ atMost, label }, i) => atMost !== undefined && label !== earlier[i]?.label);
+  const hasSameLimits = before.id !== undefined && !before.assumed?.includes('loop') && !isRestated;
   const keepsRepeats =
-    isGiven('loop') &&
+    (isGiven('loop') || hasSameLimits) &&
     next.every(({ atMost }, i) => atMost === undefined || earlier[i]?.atMost !== undefined);
   const keepsChances =
     isGiven('next') &&
@@ -131,7 +144,10 @@ function keepBranches(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
     (branch, index): Branch => ({
       ...branch,
       ...(keepsRepeats &&
-        branch.atMost !== undefined && { atMost: earlier[index]?.atMost, afresh: earlier[index]?.afresh }),
+        branch.atMost !== undefined && {
+          atMost: earlier[index]?.atMost,
+          afresh: earlier[index]?.afresh ?? branch.afresh,
+        }),
       ...(keepsChances && { p: earlier[index]?.p }),
     }),
   );
@@ -175,12 +191,16 @@ export interface KeptValues {
 
 export function keepValues(imported: Workflow, before: Workflow): KeptValues {
   const { names, byId } = matchNodes(before, imported);
-  const earlier = new Map(Array.from(names, ([old, name]) => [name, withNewNames(before.nodes[old], names)]));
+  const earlier = new Map(
+    Array.from(names, ([old, name]) => [name, withNewNames({ label: old, ...before.nodes[old] }, names)]),
+  );
   const carried = mapNodes(imported.nodes, (node, name) => {
     const old = earlier.get(name);
     if (!old) return node;
-    const valued = name !== START && listGiven(old).length > 0 ? keepNode(imported, name, old) : node;
-    return keepEndings(keepBranches(keepConditions(valued, old), old), old);
+    const { label = name } = node;
+    const hasValues = name !== START && listGiven(old).length > 0;
+    const valued = hasValues ? keepNode(imported, name, withStatedCopies(old, node, label)) : node;
+    return keepEndings(keepBranches(keepConditions(valued, old, label), old), old);
   });
   const hasNewArrows = (name: string): boolean =>
     describeArrows(imported.nodes[name]) !== describeArrows(earlier.get(name) ?? {});

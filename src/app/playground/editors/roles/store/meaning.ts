@@ -44,6 +44,10 @@ const settle = (node: WorkflowNode, field: AssumableField, topic?: Topic): Workf
   ask: without(node.ask, topic),
 });
 
+/** Saying when an arrow is taken also confirms how many are. */
+const settleArrows = (node: WorkflowNode, topic?: Topic): WorkflowNode =>
+  settle(settle(node, 'routing'), 'when', topic);
+
 /** Scales stated chances back to a sum of 1, after a branch has left or joined those that are drawn. */
 export function rebalance(next: readonly Branch[]): Branch[] {
   const drawn = next.filter(({ ifUsedUp }) => !ifUsedUp);
@@ -77,7 +81,7 @@ export function withCondition(workflow: Workflow, arrow: Arrow, when: Condition)
     return withNode(
       workflow,
       arrow.source,
-      settle(node, 'when', when === 'rejected' ? 'rejection' : undefined),
+      settleArrows(node, when === 'rejected' ? 'rejection' : undefined),
     );
   const [branches, index] = isolate(branchesOf(node), arrow);
   const others = branches.filter((branch, i) => i !== index && !branch.ifUsedUp);
@@ -96,7 +100,7 @@ export function withCondition(workflow: Workflow, arrow: Arrow, when: Condition)
           withBranchCondition(branch, i === index ? when : conditionBeside(branch)),
         );
   const topic = next.some(({ ifRejected }) => ifRejected) ? 'rejection' : undefined;
-  return rewire(workflow, arrow.source, { ...settle(node, 'when', topic), next: rebalance(next) });
+  return rewire(workflow, arrow.source, { ...settleArrows(node, topic), next: rebalance(next) });
 }
 
 const withTarget = (branch: Branch, { target, label }: Arrow): Branch => ({
@@ -174,7 +178,8 @@ export function withCheck(workflow: Workflow, name: string, check: Check | undef
   const checked = withNode(workflow, name, { ...before, check });
   const decision = findDecision(checked.nodes, name);
   const node = checked.nodes[decision];
-  if (Boolean(check) === Boolean(before.check) || picks(checked.nodes, name)) return checked;
+  const onlyPicks = picks(checked.nodes, name) && branchesOf(node).length === 1;
+  if (Boolean(check) === Boolean(before.check) || onlyPicks) return checked;
   const others = without(node.ask, 'rejection');
   const isOpen = check && !branchesOf(node).some(({ ifApproved, ifRejected }) => ifApproved || ifRejected);
   return withNode(checked, decision, { ...node, ask: isOpen ? [...(others ?? []), 'rejection'] : others });
@@ -192,7 +197,7 @@ export function listReworkers(nodes: Nodes, name: string): string[] {
 
 /** Adds an arrow for rejections that the chart lacks, back to earlier nodes or to the end. */
 export function withRejectionTo(workflow: Workflow, name: string, to: readonly string[]): Workflow {
-  const node = settle(workflow.nodes[name], 'when', 'rejection');
+  const node = settleArrows(workflow.nodes[name], 'rejection');
   const isLoop = !to.includes(END);
   const added: Branch = { to, ifRejected: true, ...(isLoop && { atMost: ASSUMED_REPEATS }), added: true };
   const assumed = isLoop ? [...new Set([...(node.assumed ?? []), 'loop' as const])] : node.assumed;
@@ -207,4 +212,4 @@ export function withoutArrow(workflow: Workflow, { source, branch }: Arrow): Wor
 
 /** Closes the question with the answer that rejected work takes no arrow of its own, and so goes on. */
 export const withRejectionsIgnored = (workflow: Workflow, name: string): Workflow =>
-  withNode(workflow, name, settle(workflow.nodes[name], 'when', 'rejection'));
+  withNode(workflow, name, settleArrows(workflow.nodes[name], 'rejection'));
