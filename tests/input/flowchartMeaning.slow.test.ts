@@ -1,10 +1,17 @@
 /** A chart with rates gives the figures of a calculation by hand. */
 import { describe, expect, it } from 'vitest';
-import { withCondition } from '../../src/app/playground/editors/roles/store/meaning.ts';
+import { withCondition, withWork } from '../../src/app/playground/editors/roles/store/meaning.ts';
 import type { Workflow } from '../../src/engine/contract/workflow.ts';
 import { listArrows, listOpenQuestions } from '../../src/engine/contract/workflowArrows.ts';
 import { keepValues } from '../../src/input/workflow/keptValues.ts';
-import { to, workflowOf } from '../engine/modules/environments/workloads/workflow/helpers.ts';
+import { fieldOf } from '../app/playground/roleHelpers.ts';
+import {
+  scenarioOf,
+  scenesAt,
+  simulate,
+  to,
+  workflowOf,
+} from '../engine/modules/environments/workloads/workflow/helpers.ts';
 import {
   importWorkflow,
   measure,
@@ -82,6 +89,11 @@ describe('a decision', () => {
     ['Review', 'approved=true', 'approved=false'],
     ['Judge', 'score >= 8', 'score < 8'],
     ['Judge', 'ship', 'needs work'],
+    ['Judge', 'ship', 'doesn’t pass'],
+    ['Judge', 'found', 'none pass'],
+    ['Lint', 'error-free', 'otherwise'],
+    ['Run tests', '0 failures', 'otherwise'],
+    ['Run tests', 'errors == 0', 'errors > 0'],
   ])('"%s" approves with "%s" and rejects with "%s"', (question, approval, rejection) => {
     const text = chart(`Write --> d{"${question}"}`, `d -->|"${rejection}"| a`, `d -->|"${approval}"| b`);
     expect(conditionsOf(importWorkflow(text), question)).toEqual({ a: 'rejected', b: 'approved' });
@@ -201,6 +213,64 @@ describe('parallel results', () => {
     expectNear(measure(withRates(workflow, { 'LLM solver ×N': 0.7 }), { width: 4 }).success, 78.4);
   });
 
+  it.each([
+    ['a & b --> m[Tally]', 'majority'],
+    ['a & b --> m[2 of 3 agree]', 'majority'],
+    ['a & b -->|vote| m[Decide]', 'majority'],
+    ['a & b --> m[Unanimous vote]', undefined],
+    ['a & b --> m[Merge] --> c[Voter 1] & d[Voter 2] --> Tally', undefined],
+  ])('in "%s" go by: %s', (lines, meeting) => {
+    const nodes = Object.values(nodesOf(chart('Start --> a[Legal agent] & b[Risk agent]', lines)));
+    const node = nodes.find(({ id }) => id === 'm');
+    expect([node?.join?.length, node?.meeting, node?.ask]).toEqual([2, meeting, undefined]);
+  });
+
+  it('are all needed by the voters that they lead to', () => {
+    const voters = 's[Solver ×5] --> v[Majority vote] --> End';
+    const joined = importWorkflow(chart(`Start --> a[Summarize] & b[Translate] --> ${voters}`));
+    expectNear(
+      measure(withRates(joined, { Summarize: 0.8, Translate: 0.8, 'Solver ×5': 0.7 })).success,
+      64 * 0.837,
+    );
+    const copied = importWorkflow(chart(`Start --> r[Research LLM ×2] --> ${voters}`));
+    expectNear(measure(withRates(copied, { 'Research LLM ×2': 0.8, 'Solver ×5': 0.7 })).success, 64 * 0.837);
+  });
+
+  it('are picked from by a check that is asked where its rejections go', () => {
+    const text = chart('Start --> s[Coder ×3] --> j{Select best}', 'j -->|red| a', 'j -->|blue| b');
+    expect(listOpenQuestions(withRates(importWorkflow(text), { 'Select best': PERFECT }))).toEqual([
+      { node: 'Select best', topic: 'rejection' },
+    ]);
+  });
+
+  it('are not pictured as right or wrong while that is open', () => {
+    const caption = (workflow: Workflow): string | undefined =>
+      scenesAt(scenarioOf(workflow, 1, { limit: 1 }), 100)[0].caption;
+    expect(caption(meetAt('Majority vote'))).toMatch(/is right|is wrong/);
+    expect(caption(meetAt('Aggregate'))).toContain('finished');
+  });
+
+  it('each have one vote, if copies of several nodes meet, and the request has none', () => {
+    const text = chart(
+      'q([Question]) --> a[GPT-4o ×3] & b[Claude ×2] --> m[Majority vote] --> End',
+      'q --> m',
+    );
+    expectNear(
+      measure(withRates(importWorkflow(text), { 'GPT-4o ×3': 0.7, 'Claude ×2': 0.7 })).success,
+      83.7,
+    );
+  });
+
+  it('of a check’s copies are verdicts, of which the majority decides', () => {
+    const text = chart(
+      'Start --> Write --> j[Judge ×5] --> v{Majority vote}',
+      'v -->|approve| End',
+      'v -->|reject, max 1 retry| Write',
+    );
+    const rates = { Write: 0.5, 'Judge ×5': { catches: 0.7, falseRejections: 0.3 } };
+    expectNear(measure(withRates(importWorkflow(text), rates)).success, 50 * 0.837 + 25);
+  });
+
   it('of several checks on one draft may vote on it', () => {
     const check = { check: { catches: 0.6, falseRejections: 0 }, next: to('vote') };
     const vote = {
@@ -304,6 +374,29 @@ describe('a chart that is pasted again', () => {
     expectNear(measure(workflow).success, 83);
   });
 
+  it('reads a node’s arrows anew if its words have changed', () => {
+    const decision = (label: string): string =>
+      chart(`Start --> Write --> d{${label}}`, 'd -->|yes| a', 'd -->|no| b');
+    const { workflow } = paste(decision('Correct?'), importWorkflow(decision('Easy?')));
+    expect(conditionsOf(workflow, 'Correct?')).toEqual({ a: 'approved', b: 'rejected' });
+    const forked = paste(chart('d[Fan out] --> a & b'), importWorkflow(chart('d{Route?} --> a & b')));
+    expect(outline(forked.workflow)['Fan out']).toBe('a+b');
+  });
+
+  it('takes the number of copies that a label now states', () => {
+    const before = withWork(importWorkflow(chart('s[Solver ×5] --> Combine')), 'Solver ×5', 'vote');
+    const { workflow } = paste(chart('s[Solver ×9] --> Combine'), before);
+    expect(workflow.nodes['Solver ×9']).toMatchObject({ copies: 9, work: 'vote' });
+  });
+
+  it('keeps the user’s limit on a loop until the chart states another', () => {
+    const loop = (retries: number): string =>
+      chart('Start --> Write --> Review -->|pass| End', `Review -->|fail, max ${retries} retries| Write`);
+    const edited = fieldOf(importWorkflow(loop(2)), 'Review', 'To Write at most').set('5');
+    expect(outline(paste(loop(2), edited).workflow).Review).toBe('end | Write ×5');
+    expect(outline(paste(loop(3), edited).workflow).Review).toBe('end | Write ×3');
+  });
+
   it('keeps the arrow that the user has chosen', () => {
     const text = readChartFile('escalation-is-listed-first.mmd');
     const imported = importWorkflow(text);
@@ -356,6 +449,26 @@ it('reads an embedded diagram of another type as one node, and refuses one that 
 
 it('reads a chain whose links start new lines', () => {
   expect(outline('swimlane\na --> b\n  --> c')).toEqual({ start: 'a', a: 'b', b: 'c', c: 'end' });
+});
+
+it('says so if inner loops cannot count afresh', () => {
+  const text = chart(
+    'Start --> Write --> a{Review} -->|pass| b{Audit} -->|pass| End',
+    'a -->|fail, max 99 retries| Write',
+    'b -->|fail, max 99 retries| Write',
+  );
+  expect(warningsOf(text)).toMatch(/count for the whole run.*: Review → Write\./);
+});
+
+it('gives research that is divided before a vote the time of its waves', () => {
+  const text = chart(
+    'Start --> Planner --> r[Research LLM ×N] --> s[Solver LLM ×5] --> v[Majority vote] --> End',
+  );
+  const divided = withWork(importWorkflow(text), 'Research LLM ×N', 'total');
+  const workflow = fieldOf(divided, 'Research LLM ×N', 'Time of the job').set('24');
+  const seconds = [2, 3, 4, 8].map((width) => simulate(workflow, { width, concurrency: 3 })[0].seconds);
+  // The planner, two waves of solvers and the vote take 12 s.
+  expect(seconds).toEqual([12 + 12, 12 + 8, 12 + 12, 12 + 9]);
 });
 
 it('keeps the label of each arrow', () => {

@@ -135,6 +135,10 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
       'Inner loops, whose tries are assumed to count afresh in each outer round',
       ({ afresh }) => afresh,
     ),
+    ...listWhere(
+      'Inner loops, whose tries count for the whole run, since a run could otherwise make too many calls',
+      ({ afresh }) => afresh === false,
+    ),
     ...listLine('Loops, with the most repeats that are assumed', loops),
     ...listNodes('No link leaves its loop, so the run is assumed to end after the last repeat', (_, node) =>
       runsOut(node),

@@ -85,18 +85,17 @@ export function withInnerLoopsAfresh(workflow: Workflow): Workflow {
   const plan = planWorkflow(workflow);
   const outer = findOuterLoops(plan.nodes);
   const planned = new Map(plan.nodes.map(({ name, branches }) => [name, branches]));
-  const nodes = mapNodes(workflow.nodes, (node, name) => {
-    const isInner = (planned.get(name) ?? []).map((branch) => Boolean(outer.get(branch)?.length));
-    return {
-      ...node,
-      next: node.next?.map((branch, i) => (isInner[i] ? { ...branch, afresh: true } : branch)),
-    };
+  const counting = (afresh: boolean): Workflow => ({
+    ...workflow,
+    nodes: mapNodes(workflow.nodes, (node, name) => {
+      const isInner = (planned.get(name) ?? []).map((branch) => Boolean(outer.get(branch)?.length));
+      return { ...node, next: node.next?.map((branch, i) => (isInner[i] ? { ...branch, afresh } : branch)) };
+    }),
   });
   try {
-    const afresh = { ...workflow, nodes };
-    return maxWidth(planWorkflow(afresh)) >= Math.min(USEFUL_WIDTH, maxWidth(plan)) ? afresh : workflow;
+    return counting(maxWidth(planWorkflow(counting(true))) >= Math.min(USEFUL_WIDTH, maxWidth(plan)));
   } catch {
     // The workflow was valid before, so only its size can have been refused.
-    return workflow;
+    return counting(false);
   }
 }

@@ -15,10 +15,10 @@ const TRIES = anyOf(
 export const WORDS = {
   // The label of an arrow, or a decision's question.
   approved: contains(
-    `${GOOD} high_(?:quality|confidence|score) confident ${anyOf('no without')}_${anyOf(BAD)}`,
+    `${GOOD} high_(?:quality|confidence|score) confident ${anyOf('no without zero')}_${anyOf(BAD)} ${anyOf(BAD)}_free`,
   ),
   rejected: contains(
-    `${BAD} needs_(?:more_)?work low_(?:quality|confidence|score) ${anyOf('not no non')}_(?:\\w+_)?${anyOf(GOOD)}`,
+    `${BAD} needs_(?:more_)?work low_(?:quality|confidence|score) ${anyOf('not no non none \\w+n_t')}_(?:\\w+_)?${anyOf(GOOD)}`,
   ),
   yes: /^(?:yes|y|true|是)(?: |$)/,
   no: /^(?:no|n|false|否)(?: |$)/,
@@ -42,7 +42,9 @@ export const WORDS = {
     contains(`fail(?:s|ed|ure)? errors? exception abort(?:ed)? giv(?:e|ing)_up reject(?:ed)? block(?:ed)? denied
     refus(?:e|al) cancel(?:l?ed)? abandon(?:ed)? time_?out timed_out 失败`),
   // Where parallel results meet, and what has made them.
-  majority: contains('majority vot(?:e|es|er|ers|ing) consensus self_consistency quorum 投票'),
+  majority: contains(`majority plurality vot(?:e|es|er|ers|ing) tally consensus self_consistency quorum
+    most_(?:common|frequent) \\d_(?:out_)?of_\\d 投票`),
+  unanimous: contains('unanim\\w+'),
   pick: contains('best pick(?:s|er)? select(?:s|or|ion)? choose winner tournament'),
   /** They each try the whole job. */
   rivals: contains(
@@ -57,10 +59,12 @@ export const WORDS = {
 const SCORE = contains('confidence score quality accuracy coverage rating grade');
 const LOW = /[<≤]|\bbelow\b|\bunder\b/i;
 const HIGH = /[>≥]|\babove\b|\bover\b/i;
+/** As in "0 failures" or "errors == 0". */
+const NONE_OF = /^0 (\w+)|\b(\w+) ?==? ?0$/;
 
 /** The verdict that a text names, as "not grounded" or "score ≥ 8" does. */
 export function readVerdict(text: string): 'approved' | 'rejected' | undefined {
-  const words = toWords(text).replace(/\b(\w+) false$/, 'not $1');
+  const words = toWords(text.replace(NONE_OF, 'no $1$2')).replace(/\b(\w+) false$/, 'not $1');
   const [approval, rejection] = [WORDS.approved.exec(words), WORDS.rejected.exec(words)];
   // Of "no errors" and "errors", or of "not valid" and "valid", the longer starts first.
   if (approval && !(rejection && rejection.index < approval.index)) return 'approved';

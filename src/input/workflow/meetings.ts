@@ -1,24 +1,28 @@
 /** Proposes what parallel results do where they meet: from the chart's words, and then from its shape. */
-import { END, type Meeting, type Workflow } from '../../engine/contract/workflow.ts';
+import { END, type Meeting, type Workflow, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { hasCopies } from '../../engine/contract/workflowRates.ts';
 import { namesModel } from './activity.ts';
 import type { ClassifiedChart } from './arrows.ts';
 import { WORDS } from './meanings.ts';
 import { JUDGE } from './nodePatterns.ts';
 import { listPredecessors } from './predecessors.ts';
+import { linksFrom } from './shape.ts';
+import { toWords } from './vocabulary.ts';
 import { listTargets, mapNodes, markAssumed } from './wiring.ts';
 
 type Nodes = Workflow['nodes'];
 
-/** The nodes that receive parallel results, up to the first model call that has no copies. */
+/** The nodes that receive parallel results, up to the first model call, and before the work fans out again. */
 function listReceivers({ kinds }: ClassifiedChart, nodes: Nodes, first: readonly string[]): string[] {
-  const receivers = new Set(first);
-  for (const name of receivers) {
-    const handsOn = name !== END && (kinds.get(name) !== 'modelCall' || hasCopies(nodes[name]));
-    if (handsOn && nodes[name].next?.length === 1)
-      for (const target of listTargets(nodes[name])) receivers.add(target);
+  const receivers = new Set<string>();
+  function receive(name: string): void {
+    if (name === END || receivers.has(name) || hasCopies(nodes[name])) return;
+    receivers.add(name);
+    const targets = listTargets(nodes[name]);
+    if (kinds.get(name) !== 'modelCall' && targets.length === 1) receive(targets[0]);
   }
-  return [...receivers].filter((name) => name !== END);
+  for (const name of first) receive(name);
+  return [...receivers];
 }
 
 /** `sources` are the nodes whose results meet, or one node with copies. Undefined if nothing tells. */
@@ -33,12 +37,19 @@ function readMeeting(
     (pattern: RegExp) =>
     (name: string): boolean =>
       pattern.test(chart.nodes.get(name)?.words ?? '');
+  if (receivers.some(says(WORDS.unanimous))) return 'all';
   if (receivers.some(says(WORDS.majority))) return 'majority';
   const makers = sources.filter((name) => chart.kinds.get(name) === 'modelCall' && !says(WORDS.judges)(name));
   const isCopied = makers.some((name) => hasCopies(nodes[name]));
-  if (receivers.length === 0 || (makers.length < 2 && !isCopied)) return 'all';
+  if (first.every((name) => name === END) || (makers.length < 2 && !isCopied)) return 'all';
   if (receivers.some(says(WORDS.pick))) return 'pick';
   if (makers.some(says(WORDS.parts))) return 'all';
+  const isVoter = (name: string): boolean =>
+    [
+      chart.nodes.get(name)?.area ?? '',
+      ...linksFrom(chart.links, name).map(({ label }) => toWords(label)),
+    ].some((words) => WORDS.majority.test(words));
+  if (receivers.length > 0 && makers.every(isVoter)) return 'majority';
   if (makers.some(says(WORDS.rivals))) return undefined;
   if (makers.flatMap((name) => listPredecessors(nodes, name)).some(says(WORDS.parts))) return 'all';
   // Nodes that do different jobs are all needed. Those that differ only by a number or a model may be rivals.
@@ -50,6 +61,7 @@ function readMeeting(
   return areAlike || receivers.some(says(JUDGE)) ? undefined : 'all';
 }
 
+/** Paths may meet at a node whose own copies meet further on, so it can get both a `meeting` and a `work`. */
 export const proposeMeetings = (chart: ClassifiedChart, nodes: Nodes): Nodes =>
   mapNodes(nodes, (node, name) => {
     const isCopied = hasCopies(node) && !node.tool && !node.instant;
@@ -57,13 +69,14 @@ export const proposeMeetings = (chart: ClassifiedChart, nodes: Nodes): Nodes =>
     const sources = node.join?.flatMap((source) =>
       nodes[source].instant || nodes[source].tool ? [source, ...listPredecessors(nodes, source)] : source,
     );
-    const meeting = sources
-      ? readMeeting(chart, nodes, [...new Set(sources)], [name])
-      : readMeeting(chart, nodes, [name], listTargets(node));
-    if (!meeting) return { ...node, ask: [...(node.ask ?? []), 'meeting'] };
-    if (meeting === 'all') return markAssumed(node, { meeting: true });
-    return markAssumed(
-      { ...node, ...(sources ? { meeting } : { work: meeting === 'pick' ? 'best' : 'vote' }) },
-      { meeting: true },
-    );
+    const ofPaths = sources && readMeeting(chart, nodes, [...new Set(sources)], [name]);
+    const ofCopies = isCopied ? readMeeting(chart, nodes, [name], listTargets(node)) : undefined;
+    const proposed: WorkflowNode = {
+      ...node,
+      ...(ofPaths && ofPaths !== 'all' && { meeting: ofPaths }),
+      ...(ofCopies && ofCopies !== 'all' && { work: ofCopies === 'pick' ? 'best' : 'vote' }),
+    };
+    return (sources ? ofPaths : ofCopies)
+      ? markAssumed(proposed, { meeting: true })
+      : { ...proposed, ask: [...(node.ask ?? []), 'meeting'] };
   });
