@@ -98,7 +98,7 @@ export function createSkeleton(
     flow.links.filter((link) => !sideEffects.includes(link)),
     [START],
   );
-  const aside = reachableAlong(flow.links, [START]).difference(mainPath);
+  const aside = new Set([...reachableAlong(flow.links, [START])].filter((node) => !mainPath.has(node)));
   const bounded = limitLoops(context, proposeEndings(context, proposeVerdicts(context, drawn), aside));
   const joins = findJoins(bounded);
   const entries = listOptionalEntries(bounded, flow);

@@ -32,14 +32,15 @@ export async function computeQuestion(
 
 function waitForHeadline(controller: PlaygroundController): Promise<RunHeadline | undefined> {
   const { subscribe, getSnapshot } = headlineFeedOf(controller);
-  const { promise, resolve } = Promise.withResolvers<RunHeadline | undefined>();
-  function check(): void {
-    const { headline, isStale } = getSnapshot();
-    if (!isStale) resolve(headline);
-  }
-  const unsubscribe = subscribe(check);
-  check();
-  return promise.finally(unsubscribe);
+  let unsubscribe: (() => void) | undefined;
+  return new Promise<RunHeadline | undefined>((resolve) => {
+    function check(): void {
+      const { headline, isStale } = getSnapshot();
+      if (!isStale) resolve(headline);
+    }
+    unsubscribe = subscribe(check);
+    check();
+  }).finally(() => unsubscribe?.());
 }
 
 /** The question and the headline for a lesson's step. That starts with the sliders' final values, wherever the playhead is. */

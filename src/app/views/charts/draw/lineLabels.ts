@@ -2,7 +2,7 @@
  * Gives each line one label, in place of a legend. If the line has a dot with a readout, the label has the name and the
  * value, and stands at the dot. Otherwise it has the name, and stands at the line's end or along the line.
  */
-import { max, range, sort, sum } from 'd3';
+import { group, max, range, sort, sum } from 'd3';
 import type { LabelPlacer } from '../../drawing/draw/labels.ts';
 import type { Palette } from '../../drawing/draw/palette.ts';
 import { segment } from '../../drawing/draw/shapes.ts';
@@ -154,7 +154,7 @@ function listLineLabels(layout: ChartLayout, styles: readonly SeriesStyle[]): Li
     ({ series }) => !dots.some(({ own }) => own.includes(series)),
   );
   // Twins share a label, since the lower one's would have to stand far from its line.
-  const bundles = Map.groupBy(ends, (end) =>
+  const bundles = group(ends, (end) =>
     ends.find((first) => first === end || areTwins(layout, styles, first.series, end.series)),
   );
   const lines = [...bundles.values()].map((bundle): LineLabel => {

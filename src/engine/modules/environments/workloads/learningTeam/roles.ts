@@ -36,7 +36,11 @@ export function listSpecialties(
 }
 
 /** The range of agents that may serve a kind. With standby, any specialist may come to. */
-export function findServers({ n }: Host, { roles, standby }: Values, kind: number): [first: number, end: number] {
+export function findServers(
+  { n }: Host,
+  { roles, standby }: Values,
+  kind: number,
+): [first: number, end: number] {
   if (roles !== 'specialists' || standby) return [0, n];
   return [Math.floor((kind * n) / KINDS), Math.ceil(((kind + 1) * n) / KINDS)];
 }

@@ -5,7 +5,15 @@ import { isLiar } from '../../../../contract/liars.ts';
 import { type FinishedTask, RULES, TASK } from './explanation.ts';
 import { KINDS, learn, METHODS, NO_METHOD, noteOn, type Outcome } from './notes.ts';
 import { modelOf, type Values } from './params.ts';
-import { chooseQueue, countContext, findIdleWorker, findLead, findServers, hasLead, queueOf } from './roles.ts';
+import {
+  chooseQueue,
+  countContext,
+  findIdleWorker,
+  findLead,
+  findServers,
+  hasLead,
+  queueOf,
+} from './roles.ts';
 import { recordResult } from './scenes.ts';
 import { type Job, STEP_TIMER, type TeamState } from './state.ts';
 import { drawLabel, drawOther } from './tasks.ts';

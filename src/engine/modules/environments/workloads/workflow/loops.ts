@@ -67,7 +67,8 @@ export function findOuterLoops(nodes: Nodes): Map<PlannedBranch, PlannedBranch[]
     loops.map((inner) => {
       const outer = loops.filter(
         ({ body, depth }) =>
-          !body.isDisjointFrom(inner.body) && (depth - inner.depth || body.size - inner.body.size) > 0,
+          [...body].some((node) => inner.body.has(node)) &&
+          (depth - inner.depth || body.size - inner.body.size) > 0,
       );
       return [inner.branch, outer.map(({ branch }) => branch)];
     }),
