@@ -4,7 +4,7 @@ import { withCondition, withWork } from '../../src/app/playground/editors/roles/
 import type { Workflow } from '../../src/engine/contract/workflow.ts';
 import { listArrows, listOpenQuestions } from '../../src/engine/contract/workflowArrows.ts';
 import { keepValues } from '../../src/input/workflow/keptValues.ts';
-import { fieldOf } from '../app/playground/roleHelpers.ts';
+import { choose, fieldOf } from '../app/playground/roleHelpers.ts';
 import {
   scenarioOf,
   scenesAt,
@@ -269,6 +269,15 @@ describe('parallel results', () => {
     );
     const rates = { Write: 0.5, 'Judge ×5': { catches: 0.7, falseRejections: 0.3 } };
     expectNear(measure(withRates(importWorkflow(text), rates)).success, 50 * 0.837 + 25);
+  });
+
+  it('of copies are asked about, also if paths meet before them, and the answer is kept', () => {
+    const text = chart('Start --> Summarize & Translate --> s[Solver ×5] --> Combine');
+    const rated = withRates(importWorkflow(text), { 'Solver ×5': 0.7 });
+    expect(listOpenQuestions(rated)).toEqual([{ node: 'Solver ×5', topic: 'copies' }]);
+    const { workflow } = keepValues(importWorkflow(text), choose(rated, 'Solver ×5', 'Copies', 'Vote'));
+    expect(listOpenQuestions(workflow)).toEqual([]);
+    expectNear(measure(JSON.parse(JSON.stringify(workflow))).success, 83.7);
   });
 
   it('of several checks on one draft may vote on it', () => {

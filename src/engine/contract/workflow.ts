@@ -130,8 +130,8 @@ export type Work = (typeof works)[number];
 export const meetings = ['all', 'majority', 'pick'] as const;
 export type Meeting = (typeof meetings)[number];
 
-/** What a chart may leave open: which arrow a rejection takes, and what parallel results do where they meet. */
-export const topics = ['rejection', 'meeting'] as const;
+/** What a chart may leave open: which arrow a rejection takes, what results do where paths meet, and what copies do. */
+export const topics = ['rejection', 'meeting', 'copies'] as const;
 export type Topic = (typeof topics)[number];
 
 export interface WorkflowNode {

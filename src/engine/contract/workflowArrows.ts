@@ -1,6 +1,6 @@
 /** What a workflow's arrows and junctions mean, and what is still open. It only reads stored fields, and guesses nothing. */
 import { type Branch, END, type Ending, type Topic, type Workflow, type WorkflowNode } from './workflow.ts';
-import { hasCopies, hasRate } from './workflowRates.ts';
+import { hasRate } from './workflowRates.ts';
 
 type Nodes = Workflow['nodes'];
 
@@ -99,9 +99,6 @@ export function listArrows({ nodes }: Workflow): Arrow[] {
 /** How every path that passes a node ends, if they agree. */
 export const endingOf = ({ next = [] }: WorkflowNode): Ending | undefined =>
   next.every(({ ends }) => ends === next[0].ends) ? next.at(0)?.ends : undefined;
-
-/** Whether a node's open or answered "meeting" concerns its own copies, and not paths that meet at it. */
-export const meetsOwnCopies = (node: WorkflowNode): boolean => hasCopies(node) && !node.join;
 
 /** What the user must answer before a success is shown. Without any rate, nothing depends on the answers. */
 export function listOpenQuestions({ nodes }: Workflow): Question[] {

@@ -155,7 +155,7 @@ export function listGuesses(nodes: Workflow['nodes'], flow: Flow, readings: read
     ),
     ...listNodes(
       'Nothing tells what parallel results do where they meet, so all must be right',
-      (_, { ask }) => ask?.includes('meeting'),
+      (_, { ask }) => ask?.some((topic) => topic !== 'rejection'),
     ),
     ...listNodes('Assumed to be model calls', isGuessed('modelCall')),
     ...listNodes('Assumed to be tools or people, without tokens', isGuessed('tool')),

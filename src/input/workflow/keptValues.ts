@@ -14,7 +14,7 @@ import { matchNodes } from './matching.ts';
 import { workKindOf, withWorkKind } from './nodeKinds.ts';
 import { listPredecessors, readsOutputs, renameOutputs } from './predecessors.ts';
 import { readCopies } from './vocabulary.ts';
-import { boundLoops, findJoins, mapNodes } from './wiring.ts';
+import { boundLoops, findJoins, mapNodes, withQuestion } from './wiring.ts';
 
 const AMOUNTS = ['seconds', 'input', 'output'] as const;
 const SETTINGS = [
@@ -76,9 +76,8 @@ function keepNode({ nodes }: Workflow, name: string, before: WorkflowNode): Work
     kept.input = { ...law, per: { ...asLaw(fresh.input).per, ...law.per } };
   }
   const confirmed = confirm(kept, ...given);
-  return given.includes('work') || given.includes('meeting')
-    ? settle(confirmed, 'meeting', 'meeting')
-    : confirmed;
+  const answered = given.includes('work') ? settle(confirmed, 'meeting', 'copies') : confirmed;
+  return given.includes('meeting') ? settle(answered, 'meeting', 'meeting') : answered;
 }
 
 /** The node's branch with the same targets. Of several, the one with the same label. */
@@ -174,9 +173,7 @@ function withQuestions(nodes: Workflow['nodes'], isNew: (name: string) => boolea
     .filter((name) => nodes[name].check)
     .map((name) => listInformed(nodes, name).find((one) => (nodes[one].next ?? []).length > 1));
   return mapNodes(nodes, (node, name) =>
-    decisions.includes(name) && isNew(name) && !hasVerdicts(node)
-      ? { ...node, ask: [...new Set([...(node.ask ?? []), 'rejection' as const])] }
-      : node,
+    decisions.includes(name) && isNew(name) && !hasVerdicts(node) ? withQuestion(node, 'rejection') : node,
   );
 }
 

@@ -8,7 +8,7 @@ import { JUDGE } from './nodePatterns.ts';
 import { listPredecessors } from './predecessors.ts';
 import { linksFrom } from './shape.ts';
 import { toWords } from './vocabulary.ts';
-import { listTargets, mapNodes, markAssumed } from './wiring.ts';
+import { listTargets, mapNodes, markAssumed, withQuestion } from './wiring.ts';
 
 type Nodes = Workflow['nodes'];
 
@@ -61,22 +61,27 @@ function readMeeting(
   return areAlike || receivers.some(says(JUDGE)) ? undefined : 'all';
 }
 
-/** Paths may meet at a node whose own copies meet further on, so it can get both a `meeting` and a `work`. */
-export const proposeMeetings = (chart: ClassifiedChart, nodes: Nodes): Nodes =>
-  mapNodes(nodes, (node, name) => {
-    const isCopied = hasCopies(node) && !node.tool && !node.instant;
-    if (!node.join && !isCopied) return node;
-    const sources = node.join?.flatMap((source) =>
-      nodes[source].instant || nodes[source].tool ? [source, ...listPredecessors(nodes, source)] : source,
-    );
-    const ofPaths = sources && readMeeting(chart, nodes, [...new Set(sources)], [name]);
-    const ofCopies = isCopied ? readMeeting(chart, nodes, [name], listTargets(node)) : undefined;
-    const proposed: WorkflowNode = {
-      ...node,
-      ...(ofPaths && ofPaths !== 'all' && { meeting: ofPaths }),
-      ...(ofCopies && ofCopies !== 'all' && { work: ofCopies === 'pick' ? 'best' : 'vote' }),
-    };
-    return (sources ? ofPaths : ofCopies)
-      ? markAssumed(proposed, { meeting: true })
-      : { ...proposed, ask: [...(node.ask ?? []), 'meeting'] };
-  });
+function proposeMeeting(chart: ClassifiedChart, nodes: Nodes, name: string): WorkflowNode {
+  const node = nodes[name];
+  if (!node.join) return node;
+  const sources = node.join.flatMap((source) =>
+    nodes[source].instant || nodes[source].tool ? [source, ...listPredecessors(nodes, source)] : source,
+  );
+  const meeting = readMeeting(chart, nodes, [...new Set(sources)], [name]);
+  if (!meeting) return withQuestion(node, 'meeting');
+  return markAssumed(meeting === 'all' ? node : { ...node, meeting }, { meeting: true });
+}
+
+function proposeWork(chart: ClassifiedChart, nodes: Nodes, name: string): WorkflowNode {
+  const node = nodes[name];
+  if (!hasCopies(node) || node.tool || node.instant) return node;
+  const meeting = readMeeting(chart, nodes, [name], listTargets(node));
+  if (!meeting) return withQuestion(node, 'copies');
+  const work = meeting === 'pick' ? 'best' : 'vote';
+  return markAssumed(meeting === 'all' ? node : { ...node, work }, { meeting: true });
+}
+
+export function proposeMeetings(chart: ClassifiedChart, nodes: Nodes): Nodes {
+  const joined = mapNodes(nodes, (_, name) => proposeMeeting(chart, nodes, name));
+  return mapNodes(joined, (_, name) => proposeWork(chart, joined, name));
+}

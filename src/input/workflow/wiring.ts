@@ -8,6 +8,7 @@ import {
   type Branch,
   END,
   START,
+  type Topic,
   type Workflow,
   type WorkflowNode,
 } from '../../engine/contract/workflow.ts';
@@ -39,6 +40,11 @@ export function markAssumed(
   const keys = (Object.keys(fields) as AssumableField[]).filter((key) => fields[key]);
   return keys.length > 0 ? { ...node, assumed: [...new Set([...(node.assumed ?? []), ...keys])] } : node;
 }
+
+export const withQuestion = (node: WorkflowNode, topic: Topic): WorkflowNode => ({
+  ...node,
+  ask: [...new Set([...(node.ask ?? []), topic])],
+});
 
 export const findReached = (nodes: Nodes): Set<string> => reachableFrom(successorsOf(nodes), [START]);
 

@@ -1,19 +1,14 @@
 /** Takes the answer's place while a rated chart leaves open something that its success depends on. */
 import { type ReactNode, useId } from 'react';
-import type { WorkflowNode } from '../../../../engine/contract/workflow.ts';
-import {
-  listOpenQuestions,
-  meetsOwnCopies,
-  type Question,
-} from '../../../../engine/contract/workflowArrows.ts';
+import { listOpenQuestions, type Question } from '../../../../engine/contract/workflowArrows.ts';
 import { focusMainView } from '../../../common/focus.ts';
 import type { SourceParts } from '../../source.ts';
 import { type EditedWorkflow, useNodeEditor, useWorkflow } from './useNodeEditor.ts';
 import './roles.css';
 
-function wordQuestion({ node: name, topic }: Question, node: WorkflowNode): string {
+function wordQuestion({ node: name, topic }: Question): string {
   if (topic === 'rejection') return `Which arrow does a rejection take at ${name}?`;
-  return meetsOwnCopies(node)
+  return topic === 'copies'
     ? `What do the copies of ${name} do?`
     : `What happens to the results that meet at ${name}?`;
 }
@@ -34,7 +29,7 @@ function Asked({
   return (
     <div className="role-question" role="group" aria-labelledby={id}>
       <p role="status">
-        <span id={id}>{wordQuestion(question, edited.workflow.nodes[question.node])}</span>{' '}
+        <span id={id}>{wordQuestion(question)}</span>{' '}
         <small className="muted">Success depends on {count > 1 ? `${count} answers` : 'it'}.</small>
       </p>
       {choice.options.map(({ label }) => (

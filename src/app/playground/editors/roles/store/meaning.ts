@@ -16,7 +16,6 @@ import {
   type Condition,
   hasVerdicts,
   listInformed,
-  meetsOwnCopies,
 } from '../../../../../engine/contract/workflowArrows.ts';
 import { hasCopies } from '../../../../../engine/contract/workflowRates.ts';
 import { withCopies } from '../../../../../input/workflow/copies.ts';
@@ -135,12 +134,9 @@ export const withCounting = (workflow: Workflow, arrow: Arrow, afresh: boolean):
 export const withMeeting = (workflow: Workflow, name: string, meeting: Meeting): Workflow =>
   withNode(workflow, name, { ...settle(workflow.nodes[name], 'meeting', 'meeting'), meeting });
 
-/** Sets what a node's copies do. Unless other paths meet there too, that answers what their results do. */
-export function withWork(workflow: Workflow, name: string, work: Work): Workflow {
-  const node = workflow.nodes[name];
-  const settled = meetsOwnCopies(node) ? settle(node, 'meeting', 'meeting') : node;
-  return withNode(workflow, name, withCopies(settled, { work }));
-}
+/** Sets what a node's copies do. */
+export const withWork = (workflow: Workflow, name: string, work: Work): Workflow =>
+  withNode(workflow, name, withCopies(settle(workflow.nodes[name], 'meeting', 'copies'), { work }));
 
 /** Where a check's verdict is first needed: the nearest node with a choice of branches, or else the check itself. */
 const findDecision = (nodes: Nodes, name: string): string =>

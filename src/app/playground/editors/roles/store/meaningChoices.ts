@@ -15,7 +15,6 @@ import {
   hasVerdicts,
   listArrows,
   listInformed,
-  meetsOwnCopies,
 } from '../../../../../engine/contract/workflowArrows.ts';
 import type { ChoiceSpec, OptionSpec } from './flowChoices.ts';
 import {
@@ -110,7 +109,7 @@ function endingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow[]
 function meetingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
   const node = workflow.nodes[name];
   const isOpen = node.ask?.includes('meeting') === true;
-  if (meetsOwnCopies(node) || !(node.join || node.meeting || isOpen)) return [];
+  if (!(node.join || node.meeting || isOpen)) return [];
   const options = meetings.map((meeting) => ({
     label: MEETING_LABELS[meeting],
     isChosen: !isOpen && meeting === (node.meeting ?? 'all'),

@@ -11,7 +11,6 @@ import {
   type WorkflowNode,
   works,
 } from '../../../../../engine/contract/workflow.ts';
-import { meetsOwnCopies } from '../../../../../engine/contract/workflowArrows.ts';
 import { hasCopies } from '../../../../../engine/contract/workflowRates.ts';
 import { type WorkKind, withWorkKind, workKindOf } from '../../../../../input/workflow/nodeKinds.ts';
 import {
@@ -70,15 +69,14 @@ const WORK_LABELS: Record<Work, string> = {
 
 function workChoice(workflow: Workflow, name: string): ChoiceSpec {
   const node = workflow.nodes[name];
-  const topic = meetsOwnCopies(node) ? 'meeting' : undefined;
-  const isOpen = topic && node.ask?.includes(topic);
+  const isOpen = node.ask?.includes('copies');
   const options = works.map((work) => ({
     label: WORK_LABELS[work],
     isChosen: !isOpen && work === (node.work ?? 'each'),
     apply: () => withWork(workflow, name, work),
   }));
-  const key = node.assumed?.includes('meeting') && topic ? topic : 'copies';
-  return { key, topic, label: 'Copies', isInRow: true, options };
+  const key = node.assumed?.includes('meeting') ? 'meeting' : 'copies';
+  return { key, topic: 'copies', label: 'Copies', isInRow: true, options };
 }
 
 function readingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
@@ -134,7 +132,7 @@ export function listNodeChoices(workflow: Workflow, name: string): NodeChoice[] 
   if (name !== START && !present.instant) {
     if (
       hasCopies(present) &&
-      (!present.check || present.work !== undefined || present.ask?.includes('meeting'))
+      (!present.check || present.work !== undefined || present.ask?.includes('copies'))
     )
       specs.push(workChoice(workflow, name));
     specs.push(fanOutChoice(workflow, name), ...readingChoice(workflow, name));

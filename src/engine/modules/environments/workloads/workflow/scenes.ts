@@ -7,7 +7,6 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Scene, WorkflowScene } from '../../../../contract/scene.ts';
 import type { WorkflowNode } from '../../../../contract/workflow.ts';
-import { meetsOwnCopies } from '../../../../contract/workflowArrows.ts';
 import type {
   BucketLevel,
   PicturedCopy,
@@ -112,7 +111,6 @@ function describeNodes(
 }
 
 function describeJunction(node: WorkflowNode): Pick<PicturedNode, 'meeting'> {
-  if (meetsOwnCopies(node)) return {};
   if (node.ask?.includes('meeting')) return { meeting: 'open' };
   return node.join || node.meeting ? { meeting: node.meeting ?? 'all' } : {};
 }
