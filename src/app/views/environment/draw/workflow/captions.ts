@@ -19,7 +19,7 @@ const MEETING_WORDS: Record<Meeting | 'open', string> = {
   all: 'all needed',
   majority: 'majority',
   pick: 'one is picked',
-  open: 'all, or a vote?',
+  open: 'vote?',
 };
 
 export const captionOfJunction = ({ meeting }: PicturedNode): Caption => ({
