@@ -11,7 +11,7 @@ import { useShortcuts } from '../common/controls/useShortcuts.ts';
 import { Dialog } from '../common/Dialog.tsx';
 import { Checkbox } from './Checkbox.tsx';
 import { LinkWarnings, QrCode } from './QrCode.tsx';
-import { describeData, needsLocalData, questionLink, stageLink } from './store/links.ts';
+import { describeData, needsLocalData, stageLink, withHiddenAnswer } from './store/links.ts';
 import { useSharedCapture } from './useSharedCapture.ts';
 
 /** Longer links are not worth typing, so they are not shown under the code. */
@@ -62,7 +62,8 @@ function CapturedCode({ capture }: { capture: Capture }): ReactNode {
   const [isAgreed, setAgreed] = useState(!data);
   const [isHidden, setHidden] = useState(capture.isAnswerHidden === true);
   const stage = useSharedCapture(capture)?.stage;
-  const link = stage && (stage.playground && isHidden ? questionLink(stage.playground) : stageLink(stage));
+  const playground = stage?.playground && withHiddenAnswer(stage.playground, isHidden);
+  const link = stage && stageLink({ ...stage, playground });
   return (
     <>
       {data && (

@@ -6,7 +6,8 @@ import { readQuestion } from '../../../src/app/playground/headline/store/pageQue
 import { hideAnswer, showAnswer } from '../../../src/app/playground/store/asking.ts';
 import { PlaygroundController } from '../../../src/app/playground/store/controller.ts';
 import { currentSettings, isAnswerHidden } from '../../../src/app/playground/store/state.ts';
-import { MAX_QR_LENGTH, questionLink, stageLink } from '../../../src/app/share/store/links.ts';
+import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
+import { MAX_QR_LENGTH, stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { yourSystem } from '../../../src/content/yourSystem/yourSystem.ts';
 import { exampleLink } from '../../../src/document/links/exampleLink.ts';
@@ -74,7 +75,20 @@ async function setLateAndRewind(
   await controller.clock.seek(0);
 }
 
-it('gives the room a link that asks about the values that were set during the run', async () => {
+const questionLink = (document: PlaygroundDocument): string =>
+  stageLink({ playground: withHiddenAnswer(document, true) });
+
+it('keeps a change in its run if the hidden link opens paused after it', async () => {
+  const controller = await openAsking('raft');
+  await setLateAndRewind(controller, 'network.loss', 0.2);
+  const { document } = controller.state;
+  const commandsAt = (time: number) =>
+    withHiddenAnswer({ ...document, view: { ...document.view, time } }, true).commands;
+  expect(commandsAt(0.5)).toEqual(document.commands);
+  expect(commandsAt(0.3)).toHaveLength(document.commands.length - 1);
+});
+
+it('shares a hidden link that asks about the values that were set during the run', async () => {
   const controller = await openAsking('raft');
   await setLateAndRewind(controller, 'network.loss', 0.2);
   const phone = new PlaygroundController();

@@ -1,6 +1,6 @@
 /** Starts a page in a virtual browser, and checks what must hold once input stops. */
 import { afterAll, beforeAll, expect, vi } from 'vitest';
-import { stageLink, withHiddenAnswer } from '../../../src/app/share/store/links.ts';
+import { stageLink } from '../../../src/app/share/store/links.ts';
 import { durationOf } from '../../../src/document/duration.ts';
 import { loadLink } from '../../../src/document/links/load.ts';
 import { Random } from '../../tools/fuzz/random.ts';
@@ -91,9 +91,8 @@ export async function expectResultsOfFreshPage(visit: Visit): Promise<void> {
   const { document } = controller.state;
   expectTruePins(controller.state, explain(visit, 'every pin agrees with the recording'));
   const isHidden = visit.random.chance(0.5);
-  const linked = loadLink(
-    stageLink({ playground: withHiddenAnswer(structuredClone(document), isHidden) }),
-  ).document;
+  const view = { ...document.view, hidesAnswer: isHidden || undefined };
+  const linked = loadLink(stageLink({ playground: structuredClone({ ...document, view }) })).document;
   const fresh = startVisit(quickMachine, visit.random);
   fresh.page.log.unshift(
     ...visit.page.log,

@@ -1,9 +1,11 @@
 /** Links, embed code and file names for sharing a stage: a Playground document or a question, as it is on screen. */
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
+import { runsOf } from '../../../document/designs.ts';
 import { omitDefaultDisplay, shippedLinkOf } from '../../../document/links/exampleLink.ts';
 import { MAX_LINK_LENGTH, splitFragment } from '../../../document/links/fragment.ts';
 import { encodeLink } from '../../../document/links/link.ts';
 import { isTextReference } from '../../../document/links/longTexts.ts';
+import { isSameValue } from '../../../document/parameters.ts';
 import { withStartingValues } from '../../../document/settle.ts';
 import type { Stage } from '../../../teaching/lessons/lesson.ts';
 import { MAX_URL_LENGTH } from '../../../teaching/lessons/links.ts';
@@ -18,14 +20,22 @@ export function stageLink({ playground, question = '' }: Stage): string {
   return shippedLinkOf(playground) ?? encodeLink(omitDefaultDisplay(playground));
 }
 
-export function withHiddenAnswer(document: PlaygroundDocument, isHidden: boolean): PlaygroundDocument {
-  if (isHidden === (document.view.hidesAnswer === true)) return document;
-  return { ...document, view: { ...document.view, hidesAnswer: isHidden || undefined } };
+/** The document with its final values from the start, if a hidden link would otherwise open with other values. */
+function withAskedValues(document: PlaygroundDocument): PlaygroundDocument {
+  const settled = withStartingValues(document);
+  const opening = runsOf(withStartingValues(document, document.view.time ?? 0));
+  const opensWithThem = runsOf(settled).every(({ scenario }, run) =>
+    isSameValue(scenario, opening[run].scenario),
+  );
+  return opensWithThem ? document : settled;
 }
 
-/** A link that asks what the screen asks. It opens at time 0, so values that were set during the run hold from then. */
-export const questionLink = (document: PlaygroundDocument): string =>
-  stageLink({ playground: withHiddenAnswer(withStartingValues(document), true) });
+/** A hidden answer's question is about the values with which its link opens. */
+export function withHiddenAnswer(document: PlaygroundDocument, isHidden: boolean): PlaygroundDocument {
+  if (!isHidden && !document.view.hidesAnswer) return document;
+  const shared = isHidden ? withAskedValues(document) : document;
+  return { ...shared, view: { ...shared.view, hidesAnswer: isHidden || undefined } };
+}
 
 const listQuoted = (names: readonly string[]): string =>
   new Intl.ListFormat('en-GB').format(names.map((name) => `“${name}”`));
