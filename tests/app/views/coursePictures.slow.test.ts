@@ -6,6 +6,7 @@ import { LiveData } from '../../../src/app/session/liveData.ts';
 import { layOutGraph } from '../../../src/app/views/environment/draw/graph/panel.ts';
 import { stateBands } from '../../../src/app/views/timeline/states.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
+import { formatMoney } from '../../../src/engine/contract/format.ts';
 import { atOnce } from '../../../src/engine/contract/resumable.ts';
 import type { Scene } from '../../../src/engine/contract/scene.ts';
 import { partsOf } from '../../../src/engine/open.ts';
@@ -51,6 +52,15 @@ describe('Raft', () => {
         messages.endedAt[row] <= candidate.to,
     );
     expect(votes).toHaveLength(2);
+  });
+
+  it('does so in a large cluster too', () => {
+    const large = watch('raft', 1, { set: { agents: 70 } }).data;
+    const { time, agent = -1 } =
+      large.recording.notes.find(({ kind }) => kind === 'elected') ?? expect.unreachable();
+    const role = channels.findIndex(({ id }) => id === 'role');
+    const bands = stateBands(large, role, [agent], { from: 0, to: 1 });
+    expect(bands.find(({ label }) => label.startsWith('Leader'))?.from).toBe(time);
   });
 
   it('cuts the leader off in a partition, so that the majority elects another', () => {
@@ -121,6 +131,23 @@ it('hot-service blames the workers where requests are missed with memory to spar
   const set = { agents: 6, 'architecture.machineMemory': 32 };
   expect(watch('hot-service', 60, { set }).scene('flow')).toMatchObject({
     note: { text: 'Only 16 copies can run', detail: 'no worker is left', isBad: true },
+  });
+});
+
+describe('at the start, where a class guesses,', () => {
+  it('subagent-cost has cost nothing', () => {
+    expect(watch('subagent-cost', 0).scene('plot').landmarks?.[0].text).toBe(`This task: ${formatMoney(0)}`);
+  });
+
+  it('quorums draws the same kinds of replica whether or not a read can miss', () => {
+    const [missing, overlapping] = [0, 1].map((run) => watch('quorums', 0, { run }).scene('plot'));
+    const listStyles = ({ points }: typeof missing) => new Set(points.map(({ style }) => style));
+    expect(listStyles(missing)).toEqual(listStyles(overlapping));
+    expect(missing.caption).toBe('2 of 5 replicas are written, and 2 will be read');
+  });
+
+  it('recommenders that share are not said to learn alone', () => {
+    expect(watch('recommenders', 0).scene('flow')).toMatchObject({ note: { text: 'After 1 try each' } });
   });
 });
 

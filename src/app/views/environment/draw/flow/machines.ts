@@ -33,20 +33,8 @@ const middleOf = ({ box }: Machine): number => box.x + box.width / 2;
 const takesRequests = ({ runs, state }: Machine): boolean =>
   state === 'serving' && (runs === 'busy' || runs === 'whole');
 
-/** It has the memory for another copy, but no worker to run it. */
-const lacksWorker = (machine: Machine): boolean => takesRequests(machine) && !machine.lacksRoom;
-
-/**
- * The copies in a machine's memory, and what keeps out the next: a lid if no worker is left, or else its outline, which
- * does not fit. That reaches up to `ceiling` at most.
- */
-function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: number): void {
-  const { surface, palette } = marks;
-  const { box, runs, copies, copySize, state, lacksRoom } = machine;
-  const dash = runs === 'nothing' ? [3, 3] : undefined;
-  surface.path({ fill: palette.paper, stroke: palette.muted, dash }, (path) =>
-    roundedRect(path, box, Math.min(6, box.width / 5)),
-  );
+/** The place of each copy in a machine's memory, from the bottom, and the gap between two. */
+function layOutCopies({ box, copies, copySize }: Machine, memory: number) {
   const gap = Math.min(GAP, box.height / 30, box.width / 8);
   const room = box.height - gap;
   const pitch = room * Math.min(1 / Math.max(1, copies), Math.max(MIN_COPY_SHARE, copySize / memory));
@@ -56,6 +44,18 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
     width: box.width - 2 * gap,
     height: pitch - gap,
   });
+  return { gap, room, slot };
+}
+
+/** A machine with the copies in its memory. */
+function drawMachine(marks: Marks, machine: Machine, memory: number): void {
+  const { surface, palette } = marks;
+  const { box, runs, copies, state } = machine;
+  const { gap, room, slot } = layOutCopies(machine, memory);
+  const dash = runs === 'nothing' ? [3, 3] : undefined;
+  surface.path({ fill: palette.paper, stroke: palette.muted, dash }, (path) =>
+    roundedRect(path, box, Math.min(6, box.width / 5)),
+  );
   const strength = state === 'starting' ? 0.35 : 1;
   for (const copy of range(copies).map(slot)) {
     if (runs !== 'busy')
@@ -66,7 +66,16 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
         roundedRect(path, { ...copy, height }, gap),
       );
   }
-  if (lacksWorker(machine)) {
+}
+
+/**
+ * What keeps out a machine's next copy: a lid if no worker is left, or else the copy's outline, which does not fit. That
+ * reaches up to `ceiling` at most.
+ */
+function drawLimit({ surface, palette }: Marks, machine: Machine, memory: number, ceiling: number): void {
+  const { box, copies } = machine;
+  const { gap, slot } = layOutCopies(machine, memory);
+  if (!machine.lacksRoom) {
     const y = Math.max(box.y, slot(copies - 1).y - gap);
     surface.path({ fill: palette.grid }, (path) => roundedRect(path, { ...box, height: y - box.y }, gap));
     const lid = [
@@ -74,8 +83,8 @@ function drawMachine(marks: Marks, machine: Machine, memory: number, ceiling: nu
       { x: box.x + box.width, y },
     ];
     surface.path({ stroke: palette.ink, width: 2.5 }, (path) => traceCourse(path, lid));
+    return;
   }
-  if (!lacksRoom || !takesRequests(machine)) return;
   const next = slot(copies);
   const y = Math.max(ceiling, next.y);
   const outline = { ...next, y, height: next.y + next.height - y };
@@ -246,7 +255,12 @@ export const machinesLayout: FlowLayout<Scene> = {
     const pileTop = { x: pileRoom.x + pileRoom.width / 2, y: pile.top };
     drawRiver(marks, bed, pileTop, machines, scene, context);
     for (const place of pile.places) marks.piece(place, 'lost');
-    for (const machine of machines) drawMachine(marks, machine, scene.memory, top - 1.2 * pieceSize);
+    // Nothing is limited before the first request, and a class that guesses at the start must not see the cause.
+    const limited = context.time > 0 ? machines.filter(takesRequests) : [];
+    for (const machine of machines) {
+      drawMachine(marks, machine, scene.memory);
+      if (limited.includes(machine)) drawLimit(marks, machine, scene.memory, top - 1.2 * pieceSize);
+    }
     const others = machines.filter(({ runs }) => runs === 'other');
     if (others.length > 0) drawCalls(marks, floor + 0.4 * pieceSize, machines, scene, context);
 
@@ -295,14 +309,14 @@ export const machinesLayout: FlowLayout<Scene> = {
         dash: [3, 2],
         colour: palette.soft,
       });
-    const capped = machines.find(lacksWorker);
+    const capped = limited.find(({ lacksRoom }) => !lacksRoom);
     if (capped)
       legend.push({
         label: `${capped.copies}-worker limit`,
         mark: 'line',
         colour: palette.ink,
       });
-    if (machines.some((one) => one.lacksRoom && takesRequests(one)))
+    if (limited.some(({ lacksRoom }) => lacksRoom))
       legend.push({
         label: 'Copy that does not fit',
         mark: 'outline',

@@ -196,7 +196,8 @@ export function contextScene(
   const [left, right] = [-LEAD_ROOM * calls, (1 + AGENT_GAP) * calls];
   const [floor, ceiling] = [FLOOR * peak, CEILING * peak];
   const team = drawTeam(run, previous, lanes, [left, floor], nameAgent);
-  const bill = formatMoney(priceCalls(present, common, now));
+  // The first calls count as made at once, and their price would tip off a guess at the start.
+  const bill = formatMoney(now > 0 ? priceCalls(present, common, now) : 0);
   return {
     kind: 'plot',
     label: 'Contexts',

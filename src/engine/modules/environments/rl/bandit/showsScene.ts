@@ -47,7 +47,8 @@ function describeLearner(state: Audiences, host: Host, agent: number): PoolsFlow
 function nameCause(own: number, known: number, isPooled: boolean): FlowNote {
   const count = (tries: number): string => (tries === 1 ? '1 try' : `${formatNumber(tries)} tries`);
   if (isPooled) return { text: 'Each learns from everyone’s tries' };
-  if (!(known > 0)) return { text: `After ${count(own)} each` };
+  // At the first try nothing can have been shared yet, so the note says nothing about sharing.
+  if (!(known > 1)) return { text: `After ${count(own)} each` };
   if (known > own)
     return { text: `Each learns from about ${count(known)}`, detail: 'its own and those that reach it' };
   return { text: `Each learns from only its own ${count(known)}` };

@@ -175,23 +175,33 @@ function describeQuorums({ n, down }: Host, { write, read, ask }: Values): strin
     : `${sum} ≤ ${n} replicas, so a read can miss`;
 }
 
+/** Only the written replicas. A class guesses at the start, and the rows of overlaps would show whether reads can miss. */
+function drawSetup(rows: readonly Row[], n: number): Partial<PlotScene> {
+  const [{ write, read }] = rows;
+  return {
+    caption: `${write} of ${n} replicas are written, and ${read} will be read`,
+    landmarks: [],
+    lines: [],
+    points: drawReplicas({ ...rows[0], y: -rows.length / 2, read: 0 }),
+  };
+}
+
 /** One row for each overlap of the two quorums, with the number of reads that had it. */
 export function scenes(state: QuorumState, host: Host, values: Values): Scene[] {
   const rows = listRows(state, host.n, values);
   const top = HEADING_HEIGHT * rows.length;
-  return [
-    {
-      kind: 'plot',
-      label: 'Quorums',
-      caption: describeQuorums(host, values),
-      main: true,
-      showsFigure: true,
-      data: rows.map(({ overlap, count }) => ({ 'Replicas in both quorums': overlap, Reads: count })),
-      x: { range: [0, 1] },
-      y: { range: [-rows.length - top, top] },
-      landmarks: labelRows(rows, top),
-      lines: [...rows.map(drawRead), ...rows.map(drawCount)],
-      points: rows.flatMap(drawReplicas),
-    },
-  ];
+  const scene: PlotScene = {
+    kind: 'plot',
+    label: 'Quorums',
+    caption: describeQuorums(host, values),
+    main: true,
+    showsFigure: true,
+    data: rows.map(({ overlap, count }) => ({ 'Replicas in both quorums': overlap, Reads: count })),
+    x: { range: [0, 1] },
+    y: { range: [-rows.length - top, top] },
+    landmarks: labelRows(rows, top),
+    lines: [...rows.map(drawRead), ...rows.map(drawCount)],
+    points: rows.flatMap(drawReplicas),
+  };
+  return [host.now > 0 ? scene : { ...scene, ...drawSetup(rows, host.n) }];
 }
