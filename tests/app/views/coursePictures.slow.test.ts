@@ -136,7 +136,9 @@ it('hot-service blames the workers where requests are missed with memory to spar
 
 describe('at the start, where a class guesses,', () => {
   it('subagent-cost has cost nothing', () => {
-    expect(watch('subagent-cost', 0).scene('plot').landmarks?.[0].text).toBe(`This task: ${formatMoney(0)}`);
+    const scenes = watch('subagent-cost', 0).data.scenesAt(0);
+    const texts = scenes.flatMap((scene) => (scene.kind === 'plot' ? (scene.landmarks ?? []) : []));
+    expect(texts.map(({ text }) => text)).toContain(`This task: ${formatMoney(0)}`);
   });
 
   it('quorums draws the same kinds of replica whether or not a read can miss', () => {

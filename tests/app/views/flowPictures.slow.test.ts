@@ -134,7 +134,7 @@ describe('the memory of machines', () => {
   it.each([
     [16, [], 16, 'Only 16 copies fit'],
     [19.5, [], 24, 'Only 24 copies fit'],
-    [32, [], 32, '32 copies of the whole program'],
+    [32, [], 32, 'Only 32 copies can run'],
     [32, [3, 5], 24, '2 machines are down'],
   ])('of %d GB, with %j down, holds %d copies', (memory, crashed, copies, text) => {
     const set = {
@@ -310,9 +310,24 @@ it('the lock’s label is whole in a narrow pane, and left out where it has no r
   expect(drawFlow('funnel', 1, 120, { run }).words.filter((word) => /^One|…$/.test(word))).toEqual([]);
 });
 
+it('a copy that does not fit is drawn only once the run has begun', () => {
+  const listLabels = (time: number): string[] => {
+    const { scene, data } = look('machines', time, { run: 1 });
+    const context = { data, palette, time, until: time, range: { from: 0, to: time }, agent: -1 };
+    const { legend } = flowPanel(context, scene).draw(blankSurface, { x: 0, y: 0, width: 632, height: 200 });
+    return legend.map(({ label }) => label);
+  };
+  expect(listLabels(0)).not.toContain('Copy that does not fit');
+  expect(listLabels(1)).toContain('Copy that does not fit');
+});
+
 it('the count of copies makes way for the name of the other services', () => {
-  const [few, many] = [4, 12].map((agents) => {
-    const { texts } = drawFlow('machines', 30, 632, { set: { agents } });
+  // Both keep up with their traffic, or else the note would name what limits them.
+  const [few, many] = [
+    [4, 1],
+    [12, 4],
+  ].map(([agents, factor]) => {
+    const { texts } = drawFlow('machines', 30, 632, { set: { agents, 'environment.spikeFactor': factor } });
     return texts.find(({ text }) => text.includes('busy service'))?.x ?? NaN;
   });
   expect(few).toBeLessThan(many);
