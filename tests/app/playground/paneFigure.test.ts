@@ -137,6 +137,17 @@ it.each<[string, (time: number) => number]>([
   expect(describeBefore({ time: 10, do: 'crash', agent: 0 }, readAt, '%')).toBe(expected);
 });
 
+it.each([
+  [true, '(40 before the crash)'],
+  [false, '(40 and already rising before the crash)'],
+])('a growing count, with cumulative %s, reads “%s”', (cumulative, expected) => {
+  const count = { ...metric, unit: '', cumulative };
+  const seeds = [{ metrics: [count], series: { times, values: counts }, seconds: 4, finished: false }];
+  const document: PlaygroundDocument = { ...plain, commands: [{ time: 4, do: 'crash', agent: 0 }] };
+  const snapshot = takeSnapshot({ document, runs: [{ seeds }], time: 4, horizon: 20 });
+  expect(describePaneFigure(snapshot, 0, count).measure).toContain(expected);
+});
+
 it('a mean since the start is not said to have been rising', () => {
   const settling = { ...share, values: Float64Array.of(NaN, 10, 20, 30, 40) };
   const commands: PlaygroundDocument['commands'] = [{ time: 4, do: 'crash', agent: 0 }];

@@ -177,8 +177,10 @@ export function describePaneFigure(
     metric.id === mainFigureOf(document) && metric.unit === 's' && !metric.cumulative && !figure.span;
   const action = findActionIn(snapshot, run);
   const readAt = (time: number): number => snapshot.readEarlier(run, metric.id, time).value;
-  // A mean since the start drifts as it settles, which is no trend of the run.
-  const canTrend = !figure.span || Boolean(figure.span.seconds) || scenario.learner !== undefined;
+  // A running total can only rise, and a mean since the start drifts as it settles. Neither is a trend of the run.
+  const isTotal = metric.cumulative && !metric.id.startsWith(RATE_PREFIX);
+  const canTrend =
+    !isTotal && (!figure.span || Boolean(figure.span.seconds) || scenario.learner !== undefined);
   const isLogarithm = metric.unit === 'log₁₀';
   const before =
     action && !isStopwatch ? describeBefore(action, readAt, isLogarithm ? '' : metric.unit, canTrend) : '';
