@@ -74,6 +74,27 @@ test('Other systems lists demos, and the edits stay in Your work', { tag: '@all'
   expect(JSON.parse(await playground.download('Save')).scenario.agents).toBe(7);
 });
 
+test('Other systems brings a drawn network and a fault to a protocol that is typed', async ({
+  playground,
+  page,
+}) => {
+  await playground.open();
+  await playground.dropFile('office.txt', 'Ada Bo\nBo Cy\nCy Di\nDi Ada');
+  await expect(playground.report).toContainText('office.txt');
+  await playground.add('fault', 'Crashes');
+  const { topology, faults } = JSON.parse(await playground.download('Save')).scenario;
+  await playground.choose('Protocol', 'other systems');
+  await page.getByRole('combobox', { name: 'Search' }).fill('raft');
+  await expect(page.getByRole('listbox', { name: 'Results' }).getByRole('option').first()).toContainText(
+    /^Raft/,
+  );
+  await page.keyboard.press('Enter');
+  await playground.click('Bring along');
+  await expect
+    .poll(async () => JSON.parse(await playground.download('Save')).scenario)
+    .toMatchObject({ protocol: { id: 'raft' }, agents: 4, topology, faults });
+});
+
 test('another Task leaves an edited workflow in Your work', async ({ playground, page }) => {
   const saved = async () => JSON.parse(await playground.download('Save')).scenario.environment;
   await playground.open();

@@ -90,10 +90,13 @@ export async function loadSearch(): Promise<LoadedSearch> {
   const loaded = results.flatMap((result) => (result.status === 'fulfilled' ? result.value : []));
   const searchIndex = createSearch([...builtInItems(await catalog.catch(() => [])), ...loaded]);
   cached = {
-    search: (query, demosOf) =>
-      demosOf && query.trim() === ''
-        ? loaded.filter(({ demoOf }) => demoOf === demosOf)
-        : withCommands(query, [...agentItems(query), ...searchIndex(query)]),
+    search(query, demosOf) {
+      const isDemo = ({ demoOf }: SearchItem): boolean => demosOf !== undefined && demoOf === demosOf;
+      if (demosOf && query.trim() === '') return loaded.filter(isDemo);
+      const found = withCommands(query, [...agentItems(query), ...searchIndex(query)]);
+      // Only a demo offers to take the user's network and faults along, so it goes before an example of that name.
+      return [...found.filter(isDemo), ...found.filter((item) => !isDemo(item))];
+    },
     isComplete: results.every(({ status }) => status === 'fulfilled'),
   };
   return cached;
