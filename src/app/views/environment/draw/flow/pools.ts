@@ -7,7 +7,6 @@ import { type Course, type Marks, pointAlong, traceCourse } from '../../../drawi
 import { agentLook, BLUE, ORANGE } from '../../../drawing/draw/palette.ts';
 import { circle, cross, roundedRect } from '../../../drawing/draw/shapes.ts';
 import type { Point, Rect } from '../../../drawing/draw/surface.ts';
-import { textWidth } from '../../../drawing/draw/text.ts';
 import { agentArea } from '../panel.ts';
 import {
   compareFlows,
@@ -17,7 +16,6 @@ import {
   glideTo,
   noteSample,
   progressSince,
-  readFigure,
 } from './shared.ts';
 
 type Scene = FlowOf<'pools'>;
@@ -29,8 +27,8 @@ const GROUP_GAP = 0.4;
 /** In seconds of playback. */
 const SINKING_SECONDS = 1.2;
 const CURVE_STEPS = 16;
-/** A lower picture has no room for the bar of picks. */
-const MIN_HEIGHT_WITH_BAR = 170;
+/** A lower picture has no room for the count of its ticks. */
+const MIN_HEIGHT_WITH_COUNT = 110;
 
 const isWrong = ({ guess, favourite }: Learner): boolean => guess >= 0 && guess !== favourite;
 const nameOption = ({ options }: Scene, option: number): string => options[option] ?? 'Nothing yet';
@@ -121,21 +119,9 @@ function drawCatchment(marks: Marks, seats: readonly Seat[], pool: Place): void 
   marks.riverBetween(bank(-1), bank(1));
 }
 
-/** All picks as one bar, of which `share` were the audience's favourite. */
-function drawPicks(marks: Marks, bar: Rect, share: number): void {
-  const { surface, palette, wordSize } = marks;
-  const split = share * bar.width;
-  const parts = [
-    { ...bar, width: split - 1, hue: BLUE, name: 'favourite' },
-    { ...bar, x: bar.x + split + 1, width: bar.width - split - 1, hue: ORANGE, name: 'wrong' },
-  ];
-  const style = { fill: palette.paper, size: wordSize, bold: true, anchor: 'middle' } as const;
-  for (const { hue, name, ...box } of parts.filter(({ width }) => width > 0)) {
-    surface.path({ fill: palette.series[hue] }, (path) => roundedRect(path, box, 4));
-    if (textWidth(name, style) + 4 < box.width)
-      marks.word(name, { x: box.x + box.width / 2, y: box.y + box.height / 2 }, style);
-  }
-}
+/** What the ticks count. The header above them has the share of all picks in finished runs, which is another figure. */
+const countTicks = ({ learners }: Scene): string =>
+  `This run: ${learners.filter(({ guess, favourite }) => guess === favourite).length} of ${learners.length} know the favourite now`;
 
 const describeMisfits = (count: number): string =>
   `${count === 1 ? '1 audience prefers' : `${count} audiences prefer`} another show`;
@@ -146,13 +132,14 @@ export const poolsLayout: FlowLayout<Scene> = {
   draw(marks, room, scene, context) {
     const { surface, palette, noteSize, wordSize } = marks;
     const { pooled } = scene;
-    const barRoom = room.height < MIN_HEIGHT_WITH_BAR ? 0 : 1.9 * wordSize;
-    const rect = { ...room, y: room.y + barRoom, height: room.height - barRoom };
-    if (barRoom > 0 && scene.learners.some(({ guess }) => guess >= 0))
-      drawPicks(
-        marks,
-        { ...room, y: room.y + 2, height: 0.75 * barRoom },
-        readFigure(context, scene.picked) / 100,
+    const countRoom = room.height < MIN_HEIGHT_WITH_COUNT ? 0 : 1.4 * wordSize;
+    const rect = { ...room, y: room.y + countRoom, height: room.height - countRoom };
+    if (countRoom > 0)
+      marks.note(
+        { text: countTicks(scene) },
+        { x: room.x + room.width / 2, y: room.y + countRoom / 2 },
+        room.width,
+        { anchor: 'middle', size: wordSize },
       );
     const places = seatLearners(marks, rect, scene);
     const seats = glideTo(marks, context, scene, places);
@@ -217,7 +204,7 @@ export const poolsLayout: FlowLayout<Scene> = {
         ),
       ),
       legend: [
-        { label: 'Has found its audience’s favourite', mark: 'symbol', colour: palette.series[BLUE] },
+        { label: 'Knows the favourite now, in this run', mark: 'symbol', colour: palette.series[BLUE] },
         { label: 'Try (a sample)', isSample: true, mark: 'box', colour: marks.pieceColour('moving') },
       ],
       note: noteSample(seats.length, context.data.n, 'recommender'),
