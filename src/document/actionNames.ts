@@ -27,3 +27,13 @@ export function nameActions(catalog: Catalog, run: RunSpec, other: RunSpec, name
   if (own.length > 0 || !namesLack) return own;
   return lacking.map((name) => (actionsOf(run).length === 0 ? 'No action' : `Without “${name}”`));
 }
+
+/** "1 crash" or "3 actions", which is shorter. Empty if `other` has all of the run's actions too. */
+export function countActions(run: RunSpec, other: RunSpec): string[] {
+  if (listFurther(run, other).length === 0) return [];
+  const all = listFurther(run, { ...run, commands: [] });
+  const [one, several] = all.every((command) => command.do === 'crash')
+    ? ['crash', 'crashes']
+    : ['action', 'actions'];
+  return [`${all.length} ${all.length === 1 ? one : several}`];
+}

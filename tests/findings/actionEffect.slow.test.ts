@@ -30,6 +30,11 @@ it('names the design that moved most, with the work that its time leaves out', a
   );
 });
 
+it('leaves the crashes out of the name of the only design that has them', async () => {
+  const document = { ...findExample('microservices').document, commands: [crash(10, 4), crash(10, 5)] };
+  expect(await textOf(document)).toContain('the mean latency for Microservices is ');
+});
+
 it('says that a crash changed nothing, or no more than chance does', async () => {
   expect(await textOf(act('raft', crash(0.3, 1)))).toMatch(/is 219 ms with and without your crash\.$/);
   expect(await textOf(act('majority-vote', crash(120, 1)))).toMatch(/without, which may be chance\.$/);

@@ -98,8 +98,12 @@ export function wordActions(
   const effect = greatest(effects, measureEffect);
   if (!effect) return undefined;
   const { run, label, unit } = effect;
-  const { labels, roles } = lineupOf(catalog, document);
-  const names = labels.map((name, colourIndex) => ({ label: name, colourIndex }));
+  const { labels, names: designs, roles } = lineupOf(catalog, document);
+  // The sentence is also about the run without its actions, so its name has them only if nothing else names it.
+  const names = designs.map((name, colourIndex) => ({
+    label: name.standIn ? labels[colourIndex] : name.label,
+    colourIndex,
+  }));
   const isNamed = document.pinned.length > 0 && roles[run] !== 'present';
   const design = isNamed && say` for ${named(dropGlosses(names)[run])}`;
   const measure = { label, format: (value: number): string => formatReading(value, unit) };

@@ -67,6 +67,15 @@ describe('the rows of a map', () => {
     expect(simulated).toEqual(rows.settings.map((row) => [row[path], row[path]]));
   });
 
+  it('name two teams by their choices, which need no “setup with” in a sentence', async () => {
+    const kept = keep(findExample('design-a-team').document);
+    const { variants } = await plan(choose(choose(kept, 'Orchestrator'), 'Strong'));
+    expect(variants.map(({ label, setup }) => setup ?? label)).toEqual([
+      'Orchestrator, strong',
+      'Generalists, cheap',
+    ]);
+  });
+
   it('make one design of runs that differ only in their parameter', async () => {
     const setup = await plan(tweak(keep(findExample('gossip').document), LIMIT, 1e6));
     expect(setup.variants).toHaveLength(3);
