@@ -204,9 +204,16 @@ test('a phone’s legend refits when More shows its remarks, and keeps its menu 
   await expect(legend.getByText('Honest')).toBeVisible();
 });
 
-test('a mark breaks no word of a name in a phone’s three columns', async ({ playground, page }) => {
+test('in three columns a mark follows a short name, and on a phone breaks no word of it', async ({
+  playground,
+  page,
+}) => {
   await playground.open('playground?example=talk');
   const header = page.locator('.playground-pane header', { hasText: 'Fewest messages' });
+  const [heading, mark] = await Promise.all(
+    ['h2', '.playground-mark'].map((part) => header.locator(part).boundingBox()),
+  );
+  expect(mark!.x).toBeGreaterThanOrEqual(heading!.x + heading!.width);
   for (const width of [390, 320]) {
     await page.setViewportSize({ width, height: 664 });
     await expect(page.locator('.playground-narrow')).toBeVisible();
@@ -217,6 +224,12 @@ test('a mark breaks no word of a name in a phone’s three columns', async ({ pl
     });
     expect(lineCount).toBe(1);
   }
+});
+
+test('a phone shows PBFT’s messages by phase', async ({ playground, page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await playground.open('playground?example=pbft');
+  await expect(page.getByRole('img', { name: /Messages by phase.*Prepare: all to all, \d/ })).toBeVisible();
 });
 
 test('a time chart without a band says that its lines are means', async ({ playground, page }) => {

@@ -25,6 +25,8 @@ const MIN_BAR_HEIGHT = 10;
 const MAX_LABEL_SHARE = 0.4;
 /** In narrower panels, the label and the value go above the bar. */
 const MIN_INLINE_WIDTH = 300;
+/** Of bars that stand in one line: its height, that of a bar under its text, and the width that such a text needs. */
+const LINE = { height: 16, barHeight: 3, minBarWidth: 90 };
 const LABEL_FONT = { size: 13 };
 const VALUE_FONT = { size: 14, bold: true };
 
@@ -38,6 +40,9 @@ function describeBar(bar: Bar): string[] {
   const interval = bar.interval?.map((end) => formatQuantity(end, bar.unit)).join(' to ');
   return [bar.label, formatValue(bar), ...(interval ? [`interval ${interval}`] : [])];
 }
+
+const describeBars = (bars: readonly Bar[]): string =>
+  bars.map((bar) => `${describeBar(bar).join(', ')}.`).join(' ');
 
 /** The value at the end of the track, for all bars with this unit. */
 function scaleEnd(bars: readonly Bar[], unit?: string): number {
@@ -126,13 +131,44 @@ function drawBars(surface: Surface, rect: Rect, context: PanelContext, scene: Ba
   return {
     areas,
     legend: [],
-    description: bars.map((bar) => `${describeBar(bar).join(', ')}.`).join(' '),
+    description: describeBars(bars),
     note:
       bars.length < scene.bars.length
         ? `Showing ${bars.length} of ${formatCount(scene.bars.length, 'bar')}.`
         : '',
   };
 }
+
+/** As many bars as fit side by side after the scene's `lineLabel`, each a stroke under its value and label. */
+function drawLine(surface: Surface, rect: Rect, context: PanelContext, scene: BarsScene): DrawnPanel {
+  const { lineLabel = '' } = scene;
+  const { ink: fill } = context.palette;
+  const left = rect.x + textWidth(lineLabel, { ...LABEL_FONT, bold: true });
+  const room = rect.x + rect.width - left;
+  const bars = scene.bars.slice(0, Math.max(1, Math.floor(room / LINE.minBarWidth)));
+  const pitch = room / bars.length;
+  const bottom = rect.y + rect.height - LINE.barHeight;
+  const y = bottom - LINE.height / 2;
+  surface.text(lineLabel, rect.x, y, { ...LABEL_FONT, fill, bold: true });
+  const areas = bars.map((bar, index) => {
+    const row = { ...rect, x: left + index * pitch + TEXT_GAP, width: pitch - TEXT_GAP };
+    const track = { ...row, y: bottom, height: LINE.barHeight };
+    const fullValue = scaleEnd(bars, bar.unit);
+    drawBar(surface, context, bar, { row, track, hasTextAbove: true, labelWidth: 0, fullValue });
+    // A value at the end of its track would be read with the next label.
+    writeWithin(surface, row.width, `${formatValue(bar)} ${bar.label}`, row.x, y, { ...LABEL_FONT, fill });
+    return { rect: row, describe: () => describeBar(bar) };
+  });
+  return { areas, legend: [], description: describeBars(bars) };
+}
+
+const lineForm = (context: PanelContext, scene: BarsScene): Panel['lowForm'] => ({
+  isUntitled: true,
+  minHeight: LINE.height,
+  maxHeight: LABEL_HEIGHT + LINE.barHeight,
+  fill: undefined,
+  draw: (surface, rect) => drawLine(surface, rect, context, scene),
+});
 
 export const barsPanel = (context: PanelContext, scene: BarsScene): Panel => ({
   title: scene.label,
@@ -144,6 +180,7 @@ export const barsPanel = (context: PanelContext, scene: BarsScene): Panel => ({
     height: Math.min(height, limitRowHeight(width) * scene.bars.length),
   }),
   draw: (surface, rect) => drawBars(surface, rect, context, scene),
+  lowForm: scene.lineLabel ? lineForm(context, scene) : undefined,
   table: () => ({
     headers: ['Label', 'Value', 'Unit', 'Low', 'High'],
     rows: scene.bars.map(({ label, value, unit = '', interval = ['', ''] }) => [

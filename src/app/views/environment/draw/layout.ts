@@ -12,7 +12,9 @@ import type { DrawnPanel, Panel } from './panel.ts';
 function dropUntilFitting(panels: Panel[], size: Size): Panel[] {
   const first = panels.findIndex(({ yields }) => yields);
   if (first < 0 || panels.length === 1 || canFit(panels, size)) return panels;
-  return dropUntilFitting(panels.toSpliced(first, 1), size);
+  const { lowForm, ...panel } = panels[first];
+  const reduced = lowForm ? panels.with(first, { ...panel, ...lowForm }) : panels.toSpliced(first, 1);
+  return dropUntilFitting(reduced, size);
 }
 
 /** The main panels, or else as many as fit. A footer does not displace the others. */

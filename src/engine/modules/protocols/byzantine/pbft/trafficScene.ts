@@ -20,6 +20,7 @@ export function trafficScene({ sent }: State): BarsScene {
   return {
     kind: 'bars',
     label: 'Messages by phase',
+    lineLabel: 'Messages',
     caption: `${formatNumber(total)} so far`,
     main: true,
     isFooter: true,
