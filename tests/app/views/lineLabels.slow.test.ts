@@ -70,6 +70,17 @@ it.each([
   expect(readLabels(layOut([], 0, LAPTOP, { series })).map(({ text }) => text)).toEqual(texts);
 });
 
+it('a line that joins another from below has its name below', () => {
+  const means = [
+    [1, 11, 20, 25, 30],
+    [1, 8, 15, 23, 30],
+  ];
+  const [upper, lower, dot] = layOut(means, 2, LAPTOP).spec.series;
+  const layout = layOut([], 2, LAPTOP, { series: [upper, { ...lower, label: 'Nobody' }, dot] });
+  const { box, anchor } = readLabels(layout).find(({ text }) => text === 'Nobody')!;
+  expect(box.y).toBeGreaterThan(anchor.y);
+});
+
 /** A line that rises or falls, and may then turn. */
 const percent = fc.integer({ min: 0, max: 100 });
 const bentLine = fc

@@ -2,7 +2,7 @@
  * Finds where a chart's lines run, so that labels can avoid them and stay near their own. For speed, the chart is cut
  * into narrow columns, and each line is reduced to its vertical extent in each column.
  */
-import { interpolateObject } from 'd3';
+import { interpolateObject, least } from 'd3';
 import type { Point, Rect } from '../../drawing/draw/surface.ts';
 import { type ChartLayout, positionOf } from './layout.ts';
 
@@ -98,6 +98,25 @@ export function distanceToLine(layout: ChartLayout, series: number, area: Rect, 
     nearest = Math.min(nearest, Math.sqrt(dx * dx + dy * dy));
   }
   return nearest;
+}
+
+/** The share of an area's width along which another line runs between it and the nearest of the series `own`. */
+export function measureScreening(layout: ChartLayout, own: readonly number[], area: Rect): number {
+  const traces = tracesOf(layout);
+  const middle = area.y + area.height / 2;
+  const first = Math.floor(area.x / COLUMN_WIDTH);
+  const count = Math.ceil(area.width / COLUMN_WIDTH);
+  let screened = 0;
+  for (let column = first; column < first + count; column++) {
+    // NaN where a line does not enter the column.
+    const offsets = traces.map(({ top, bottom }) => (top[column] + bottom[column]) / 2 - middle);
+    const toOwn = least(own, (series) => Math.abs(offsets[series]));
+    if (toOwn === undefined) continue;
+    const isBetween = (offset: number): boolean =>
+      offset * offsets[toOwn] > 0 && Math.abs(offset) < Math.abs(offsets[toOwn]) - CLEARANCE;
+    if (offsets.some(isBetween)) screened += 1;
+  }
+  return screened / count;
 }
 
 /** Points on a line, `SAMPLE_STEP` apart, from its end backwards. A curve has few points, so some lie between them. */

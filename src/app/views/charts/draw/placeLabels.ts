@@ -17,7 +17,7 @@ import {
 } from '../../drawing/draw/surface.ts';
 import { listStraightLines } from './guides.ts';
 import { type ChartLayout, ghostLayout } from './layout.ts';
-import { createLineTest, distanceToLine, listSpans, type Span } from './lineTest.ts';
+import { createLineTest, distanceToLine, listSpans, measureScreening, type Span } from './lineTest.ts';
 
 /** A point that a label can belong to. */
 export interface Anchor extends Point {
@@ -55,6 +55,8 @@ const COST = {
   nearOtherLine: 1.5,
   /** The same for a label along its line, where no dot or end shows which line it means. */
   alongOtherLine: 6,
+  /** If another line runs between a label and its own along its whole width. */
+  screened: 50,
   leader: 8,
   leaderCrossesLine: 55,
   coversGhost: 50,
@@ -232,7 +234,9 @@ function judgePlace(
 
   const crossesLine = createLineTest(layout);
   if (createLineTest(ghosts)(box)) cost += COST.coversGhost;
-  if (traceLeader({ anchor, leader }).some((speck) => crossesLine(speck))) cost += COST.leaderCrossesLine;
+  cost += traceLeader({ anchor, leader }).some((speck) => crossesLine(speck))
+    ? COST.leaderCrossesLine
+    : COST.screened * measureScreening(layout, request.own, box);
   return { box, shape, anchor, leader, cost };
 }
 
