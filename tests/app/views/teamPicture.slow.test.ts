@@ -95,8 +95,26 @@ it('takes its bar and its lead’s load from the finished runs, and lists a grou
 
 it('says what context is, and names what the arcs show', () => {
   const { texts, tooltips } = look({ agents: 8, roles: 'generalists', talk: 'Hub' }, LAPTOP);
-  expect(texts.join('|')).toMatch(/Loading context \d+%.*right now.*\d+% learnt\|\d+% wrong/);
+  expect(texts.join('|')).toMatch(/Loading context \d+%.*last 4\ss.*\d+% learnt/);
   expect(tooltips.flat()).toContainEqual(expect.stringMatching(/^Context: .* keeps in mind\.$/));
+});
+
+it.each([false, true])('names wrong notes only if the team has some: liars %s', (liars) => {
+  const { texts, description } = look({ agents: 8, talk: 'Hub', models: 'strong', luck: 0, liars }, LAPTOP);
+  expect(texts.some((text) => /^\d+% wrong notes$/.test(text))).toBe(liars);
+  expect(description.includes('wrong notes on 0%')).toBe(!liars);
+});
+
+it('gives the lead no load from the runs of earlier settings', () => {
+  const read = () => ({ value: 10, isStale: true });
+  const { texts } = look({ agents: 8, roles: 'orchestrator' }, LAPTOP, {
+    run: 0,
+    runCount: 1,
+    read,
+    readMean: read,
+  });
+  expect(texts).toContain('Lead');
+  expect(texts.join()).not.toContain('busy');
 });
 
 it('never calls the useful work a loss', () => {

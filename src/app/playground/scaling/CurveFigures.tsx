@@ -11,7 +11,6 @@ function Figures(): ReactNode {
     <div className="curve-figures" style={useRunStyle()(0)} title={header?.method}>
       <strong data-stale={header?.isStale}>{header?.value ?? '–'}</strong>
       <div>
-        <p className="curve-figures-period">in a whole run</p>
         <BesideFigures header={header} />
       </div>
     </div>

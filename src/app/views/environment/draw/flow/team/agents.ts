@@ -27,6 +27,8 @@ const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.7, 0.92, 0.16];
 const MIN_DETAILED_RADIUS = 9;
 /** In a smaller ring, further labels would cover the agents. */
 const MIN_ROOMY_RADIUS = 55;
+/** A smaller share of wrong notes leaves no orange in the key's arc that would need a name. */
+const MIN_NAMED_WRONG = 0.02;
 /** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
 const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
 
@@ -166,11 +168,10 @@ export function drawKey(stage: Stage): HitArea {
   drawArc(stage, place, learnt);
   drawDisc(stage, place, 'other');
   const left = place.x + radius + 7 * unit + 2;
-  const hasDetail = unit > 0.6;
   const style = { fill: colours.ink, size: wordSize - 2, bold: true };
-  surface.text(`${formatShare(learnt.right)} learnt`, left, place.y - (hasDetail ? 8 : 0), style);
-  if (hasDetail)
-    surface.text(`${formatShare(learnt.wrong)} wrong`, left, place.y + 8, { fill: colours.orange });
+  surface.text(`${formatShare(learnt.right)} learnt`, left, place.y, style);
+  if (unit > 0.6 && learnt.wrong >= MIN_NAMED_WRONG)
+    surface.text(`${formatShare(learnt.wrong)} wrong notes`, left, place.y + 16, { fill: colours.orange });
   return {
     rect: { ...boxAround(place), width: 2 * radius + 6 * wordSize },
     describe: () => [

@@ -48,6 +48,7 @@ function describeTeam(stage: Stage, leadBusy: number | undefined): string {
   const { context, team } = stage;
   const { data, time } = context;
   const { solved, failed, period } = countResults(stage);
+  const { right, wrong } = averageLearnt(team);
   const counts = {
     'Strong agents': team.members.filter(({ isStrong }) => isStrong).length,
     Liars: data.byzantineAt(time).filter(Boolean).length,
@@ -58,7 +59,7 @@ function describeTeam(stage: Stage, leadBusy: number | undefined): string {
     `Waiting: ${formatCount(sum(team.queues), 'task')}.`,
     ...(leadBusy === undefined ? [] : [`The lead is busy ${formatShare(leadBusy)} of the time.`]),
     `In the last ${period}: ${solved} solved, ${failed} failed.`,
-    `The average agent has learnt ${formatShare(averageLearnt(team).right)} of the kinds of task.`,
+    `The average agent has learnt ${formatShare(right)} of the kinds of task, and has wrong notes on ${formatShare(wrong)}.`,
     ...Object.entries(counts).flatMap(([name, count]) => (count > 0 ? `${name}: ${count}.` : [])),
   ].join(' ');
 }
@@ -83,7 +84,8 @@ export const teamLayout: FlowLayout<Team> = {
       team,
       context,
     );
-    const leading = team.lead && timesheet.uses[team.lead.use].percent;
+    // Stale means may belong to a team of another size, whose share of leading says nothing about this lead.
+    const leading = team.lead && !timesheet.isStale && timesheet.uses[team.lead.use].percent;
     const leadBusy = leading ? percentOfLead(leading, team.members.length) / 100 : undefined;
 
     drawBelt(stage);

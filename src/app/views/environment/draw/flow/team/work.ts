@@ -168,7 +168,7 @@ export function drawArrows(stage: Stage): HitArea[] {
     { name: 'Failed', count: failed, side: 1, colour: colours.orange, drawMarks: drawCrosses },
   ];
   // The page's figures cover whole runs, from which a team that still learns is far off.
-  surface.text('right now', left + padding + 1, exit.y, { fill: colours.ink });
+  surface.text(`last ${period}`, left + padding + 1, exit.y, { fill: colours.ink });
   for (const { side } of arrows)
     surface.path({ stroke: colours.belt, width: 0.8 * beltWidth }, (path) =>
       traceCourse(path, planFork(stage, side)),
