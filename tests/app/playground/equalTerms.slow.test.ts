@@ -23,6 +23,7 @@ import { locateEdited } from '../../../src/document/selectedRun.ts';
 import { simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { planMap, readMap } from '../../../src/findings/map/plan.ts';
 import { setUpScaling } from '../../../src/findings/points/planning.ts';
+import { scalingStudies } from '../../../src/findings/points/studies.ts';
 import { scenarioService } from '../../../src/worker/studies/scenarioService.ts';
 import { addFault, keep } from '../../findings/walks.ts';
 import { stubWorkers } from './inThreadWorkers.ts';
@@ -74,6 +75,15 @@ describe('the rows of a map', () => {
       'Orchestrator, strong',
       'Generalists, cheap',
     ]);
+  });
+
+  it('measure the commits in a partition for as long as each row’s lasts', async () => {
+    const path = 'faults.0.lastsSeconds';
+    const { rows, moved } = planMap(await plan(findExample('partition').document), path)!;
+    expect(rows.settings.length).toBeGreaterThan(3);
+    expect(moved.map((row) => scalingStudies(row).map(({ seconds }) => seconds))).toEqual(
+      rows.settings.map((row) => [row[path], row[path]]),
+    );
   });
 
   it('make one design of runs that differ only in their parameter', async () => {

@@ -40,6 +40,7 @@ function commitsInPartition(seconds: number, path: string): ScalingMeasure {
     set: { [`${path}.law`]: 'once', [`${path}.atSeconds`]: 0 },
     // A duration of 0 means that the partition never heals.
     until: seconds || PERMANENT_SECONDS,
+    untilScalesWith: `${path}.lastsSeconds`,
     laws: ['constant'],
     axes: 'log-x',
     seeds: 12,

@@ -22,6 +22,7 @@ const remainingError: ScalingMeasure = {
   kind: 'cost',
   compares: 'result',
   metric: 'protocol.error',
+  untilScalesWith: 'protocol.periodSeconds',
   laws: ['constant', 'power'],
   seeds: 12,
 };

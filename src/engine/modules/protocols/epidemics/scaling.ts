@@ -104,6 +104,7 @@ export function sisScaling(rates: Rates, scenario: Scenario): Scaling {
     metric: 'protocol.infective',
     set: { ...oneOutbreak.set, 'environment.witnesses': 0.5 },
     until: SETTLING_PERIODS * rates.recoverySeconds,
+    untilScalesWith: 'protocol.recoverySeconds',
   };
   const level = 100 * Math.max(0, 1 - 1 / (rates.contactRate * rates.recoverySeconds));
   return {

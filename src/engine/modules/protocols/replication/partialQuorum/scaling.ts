@@ -24,6 +24,7 @@ export const scaling = (values: Values): Scaling => ({
       better: 'less',
       metric: 'protocol.stale',
       until: MEASURED_READS * values.periodSeconds,
+      untilScalesWith: 'protocol.periodSeconds',
       missing: 'no read finishes',
       laws: [],
       mechanisms: [
