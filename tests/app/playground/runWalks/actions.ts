@@ -40,7 +40,7 @@ const pickRun = (walk: Walk, fits: (run: ShownRun, position: number) => boolean)
     walk.screen.runs.flatMap((run, position) => (fits(run, position) ? position : [])),
   );
 
-export const planCurve = ({ document }: Walk) =>
+export const planCurve = ({ document }: Pick<Walk, 'document'>) =>
   setUpScaling({ ...scenarioService, findTarget: () => 1 }, catalog, document, document.view.duration ?? 10);
 
 async function describeCurve(walk: Walk): Promise<unknown> {

@@ -27,6 +27,7 @@ import { OBSTACLES } from '../../../../src/findings/map/axes.ts';
 import { listRowPaths, listScaledValues, planMap } from '../../../../src/findings/map/plan.ts';
 import { hasCurve, withFurtherValues } from '../../../../src/findings/points/setup.ts';
 import { scalingStudies } from '../../../../src/findings/points/studies.ts';
+import { simulateCells } from '../../../../src/node/generate/computePoint.ts';
 import { sampled } from '../../../helpers/sample.ts';
 import { stubWorkers } from '../inThreadWorkers.ts';
 import { catalog } from '../tweaks.ts';
@@ -40,12 +41,18 @@ const MAX_AGENTS = 64;
 /** A menu lists the usual modules first. */
 const USUAL_MODULES = 2;
 
-/** What a study of one point simulates. Equal ones give equal figures, since a run is its scenario and its seed. */
-function readPoint({ scenario: base, vary, bySize, seeds }: Study) {
+/** What a study of one point simulates, and its figure on the first seed. The other seeds would only take longer. */
+function readPoint(study: Study) {
+  const { scenario: base, vary, bySize, seeds } = study;
   const set = Object.fromEntries(Object.entries(vary).map(([path, [value]]) => [path, value]));
   const scenario = applySettings(base as Scenario, { set: { ...set, ...bySize?.[Number(set.agents)] } });
+  const [{ outcomes }] = simulateCells({ ...study, seeds: 1 });
   // The engine gives a lone agent no others.
-  return { scenario: worksAlone(catalog, scenario) ? { ...scenario, agents: 1 } : scenario, seeds };
+  return {
+    scenario: worksAlone(catalog, scenario) ? { ...scenario, agents: 1 } : scenario,
+    seeds,
+    figure: outcomes[0],
+  };
 }
 
 const countEqualPairs = ({ document }: Walk): number =>
@@ -89,7 +96,13 @@ async function clickCell(walk: Walk): Promise<void> {
   });
   expect(countEqualPairs(walk), 'the pairs of equal runs').toBeLessThanOrEqual(equalPairs);
 
-  const after = withFurtherValues(await planCurve(walk));
+  // Other settings may bring another default measure, as losses do in push-sum.
+  const { view } = walk.document;
+  const document = {
+    ...walk.document,
+    view: { ...view, scaling: { ...view.scaling, measure: setup.measure.id } },
+  };
+  const after = withFurtherValues(await planCurve({ document }));
   const promised = scalingStudies(plan.moved[cell.row], [cell.at]);
   for (const [design, { index, label }] of plan.setup.variants.entries()) {
     // A row's other options are no runs.
@@ -102,6 +115,9 @@ async function clickCell(walk: Walk): Promise<void> {
     const [ofCell, ofRun] = [promised[design], study].map(readPoint);
     expect(listDifferences(ofCell.scenario, ofRun.scenario), `the cell and the run ${label}`).toEqual([]);
     expect(ofRun.seeds).toBe(ofCell.seeds);
+    // A lone agent's line runs among idle agents, whose faults change the random draws of its own.
+    const hasOtherDraws = worksAlone(catalog, run.scenario) && Boolean(run.scenario.faults?.length);
+    if (!hasOtherDraws) expect(ofRun.figure, `the figure of ${label}`).toBe(ofCell.figure);
   }
   if (isDot || walk.random.chance(0.7)) return;
   await walk.undo();
