@@ -486,3 +486,38 @@ it('keeps the label of each arrow', () => {
   );
   expect(arrows.flatMap(({ label }) => label ?? [])).toEqual(['tables', 'prose', 'rows']);
 });
+
+describe('rivals that are drawn one by one', () => {
+  const questionsOf = (text: string, name: string) =>
+    listOpenQuestions(withRates(importWorkflow(text), { [name]: 0.7 }));
+
+  it('are model calls, although their label has no verb', () => {
+    const nodes = nodesOf(chart('Planner --> A[Voter 1] & B[Voter 2] --> V[Majority vote] --> Writer'));
+    expect(Object.keys(nodes).filter((name) => nodes[name].tool)).toEqual(['Majority vote']);
+  });
+
+  it.each([
+    ['Planner --> A[Sample 1] & B[Sample 2] --> Merge --> Writer', 'Sample 1'],
+    ['Splitter --> Poet & Analyst\nPoet --> A[Option A]\nAnalyst --> B[Option B]\nA & B --> Merge', 'Poet'],
+  ])('need not all be right, so their meeting is asked about: %s', (lines, name) => {
+    expect(questionsOf(chart(lines), name)).toEqual([{ node: 'Merge', topic: 'meeting' }]);
+  });
+
+  it('all run if they are voted on, whatever their arrows are called', () => {
+    const paths = [1, 2, 3].map((i) => `Server -->|Route ${i}| S${i}[Solver ${i}] --> Consensus`);
+    const text = chart(
+      'User --> Frontend --> Server',
+      ...paths,
+      'Consensus --> F[Final synthesis] --> Frontend',
+    );
+    const rates = { 'Solver 1': 0.7, 'Solver 2': 0.7, 'Solver 3': 0.7 };
+    expectNear(measure(withRates(importWorkflow(text), rates)).success, 78.4);
+  });
+});
+
+it('runs the merged paths of a rhombus together', () => {
+  const forEach = chart('Planner --> F{For each open topic} --> Search & Read --> Merge');
+  expect(outline(forEach)['For each open topic']).toBe('Search+Read');
+  const gate = chart('Writer --> G{Gate} --> French & German --> Merge', 'G -->|failure| End');
+  expect(outline(gate).Gate).toBe('French+German | end');
+});

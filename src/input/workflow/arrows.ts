@@ -137,6 +137,8 @@ export function guessTaken(
   const isDispatch = labels.length > 0 && labels.every((label) => FORK_NAME.test(label));
   if (isDispatch || SPLITTER_NAME.test(words) || entersParallelArea(chart, outgoing)) return 'all';
   if (labels.length === 0 && FORK_NAME.test(words) && meetAtMerger(chart, outgoing)) return 'all';
+  // Labels such as "Path 1" name no cases if the paths are voted on.
+  if (!ROUTER_NAME.test(words) && meetAtMerger(chart, outgoing, WORDS.majority)) return 'all';
   if (takes) return takes;
 
   const caseLabels = [...new Set(labels)].filter((label) => !UNCONDITIONAL.test(label));

@@ -10,6 +10,7 @@
 import { END, START, type WorkflowNode } from '../../engine/contract/workflow.ts';
 import { type Activity, isVerb, namesModel, readActivity, readPhrase, startsWithVerb } from './activity.ts';
 import type { Chart, ChartNode } from './flowchart.ts';
+import { WORDS } from './meanings.ts';
 import {
   CHECK,
   CODE_STYLE,
@@ -39,8 +40,8 @@ import {
   TEST_IN_CODE,
   TOOL_RESULT,
 } from './nodePatterns.ts';
-import { reachableAfter } from './shape.ts';
-import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toWords } from './vocabulary.ts';
+import { linksFrom, reachableAfter } from './shape.ts';
+import { DISPATCHER_NAME, FOR_EACH, PERSON_NAME, toJob, toWords } from './vocabulary.ts';
 
 /**
  * 'tool' is any work other than a model call. 'noWork' is an input, an output, a result on the way or a test that takes
@@ -70,6 +71,8 @@ interface Place {
   isBeforeEnd: boolean;
   /** Its shape is that of a terminal or of data, and the other steps have another. */
   isDrawnAsData: boolean;
+  /** A node before it also leads to a namesake, as to "Voter 1" and "Voter 2". */
+  hasTwin: boolean;
   /** The nodes that lead to it, also through decisions. */
   before: ChartNode[];
 }
@@ -178,12 +181,13 @@ function readPeers(node: ChartNode, steps: readonly ChartNode[]): Activity | und
 const marksModelCalls = (nodes: readonly ChartNode[]): boolean => nodes.filter(isMarkedAsModel).length > 1;
 
 /** The label decides if it can, then the author's styles and subgraphs, and then the rest of the chart. */
-function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNode[]): boolean {
+function callsModel(node: ChartNode, { before, hasTwin }: Place, steps: readonly ChartNode[]): boolean {
   const own = readOwnActivity(node);
   const area = /\b(?:agents|llms?|tools)$/.test(node.area) ? readPhrase(node.area) : undefined;
   const activity = own === 'model' || own === 'code' ? own : (readPeers(node, steps) ?? area);
   if (activity) return activity === 'model';
   if (node.copies && own === 'either') return true;
+  if (hasTwin && WORDS.rivals.test(node.title)) return true;
   if (marksModelCalls(steps)) return false;
   if (own === 'either') return true;
   // Among known words, an unknown one mostly describes code, unless it names a role or a router's specialist.
@@ -191,7 +195,7 @@ function callsModel(node: ChartNode, { before }: Place, steps: readonly ChartNod
   return isSpecialist || steps.every((step) => readOwnActivity(step) !== 'model');
 }
 
-function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode): Place {
+function locateNode({ nodes, links }: Chart, name: string, { shape, title }: ChartNode): Place {
   const sourcesOf = (target: string): string[] =>
     links.filter((link) => link.target === target).map(({ source }) => source);
   const isDecision = (source: string): boolean => nodes.get(source)?.shape === 'decision';
@@ -208,6 +212,9 @@ function locateNode({ nodes, links }: Chart, name: string, { shape }: ChartNode)
     isOnLoop: reachableAfter(links, name).has(name),
     isBeforeEnd: links.some(({ source, target }) => source === name && target === END),
     isDrawnAsData: (shape === 'terminal' || shape === 'data') && !isUsualShape,
+    hasTwin: sourcesOf(name)
+      .flatMap((source) => linksFrom(links, source))
+      .some(({ target }) => target !== name && toJob(nodes.get(target)?.title ?? '') === toJob(title)),
     before: earlier.filter((source) => source !== name).flatMap((source) => nodes.get(source) ?? []),
   };
 }

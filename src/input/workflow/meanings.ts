@@ -47,9 +47,9 @@ export const WORDS = {
   unanimous: contains('unanim\\w+'),
   pick: contains('best pick(?:s|er)? select(?:s|or|ion)? choose winner tournament'),
   /** They each try the whole job. */
-  rivals: contains(
-    'solvers? samples? candidates? proposers? proposals? attempts? drafts? variants? ensemble',
-  ),
+  rivals:
+    contains(`solvers? samples? candidates? proposers? proposals? attempts? drafts? variants? ensemble voters? jurors?
+    options? strateg(?:y|ies) approach(?:es)? thoughts?`),
   /** They each do a part of it. */
   parts: contains(`workers? research(?:ers?)? each per plan(?:ner)? orchestrat\\w+ split(?:ter)? decompose map
     sections? chunks? sub_?(?:tasks?|agents?)`),

@@ -7,7 +7,7 @@ import { WORDS } from './meanings.ts';
 import { JUDGE } from './nodePatterns.ts';
 import { listPredecessors } from './predecessors.ts';
 import { linksFrom } from './shape.ts';
-import { toWords } from './vocabulary.ts';
+import { toJob, toWords } from './vocabulary.ts';
 import { listTargets, mapNodes, markAssumed, withQuestion } from './wiring.ts';
 
 type Nodes = Workflow['nodes'];
@@ -41,7 +41,9 @@ function readMeeting(
   if (receivers.some(says(WORDS.majority))) return 'majority';
   const makers = sources.filter((name) => chart.kinds.get(name) === 'modelCall' && !says(WORDS.judges)(name));
   const isCopied = makers.some((name) => hasCopies(nodes[name]));
-  if (first.every((name) => name === END) || (makers.length < 2 && !isCopied)) return 'all';
+  // A chart may name the rivals' results, as "Option A" and "Option B", and not what makes them.
+  const hasRivals = sources.filter(says(WORDS.rivals)).length > 1;
+  if (first.every((name) => name === END) || (makers.length < 2 && !isCopied && !hasRivals)) return 'all';
   if (receivers.some(says(WORDS.pick))) return 'pick';
   if (makers.some(says(WORDS.parts))) return 'all';
   const isVoter = (name: string): boolean =>
@@ -49,12 +51,12 @@ function readMeeting(
       chart.nodes.get(name)?.area ?? '',
       ...linksFrom(chart.links, name).map(({ label }) => toWords(label)),
     ].some((words) => WORDS.majority.test(words));
-  if (receivers.length > 0 && makers.every(isVoter)) return 'majority';
-  if (makers.some(says(WORDS.rivals))) return undefined;
+  if (receivers.length > 0 && makers.length > 0 && makers.every(isVoter)) return 'majority';
+  if (hasRivals || makers.some(says(WORDS.rivals))) return undefined;
   if (makers.flatMap((name) => listPredecessors(nodes, name)).some(says(WORDS.parts))) return 'all';
   // Nodes that do different jobs are all needed. Those that differ only by a number or a model may be rivals.
   const drawn = makers.flatMap((name) => chart.nodes.get(name) ?? []);
-  const jobs = new Set(drawn.map(({ title }) => title.replace(/ (?:\d+|\w)$/, '')));
+  const jobs = new Set(drawn.map(({ title }) => toJob(title)));
   const areAlike = isCopied
     ? drawn.some(({ label }) => /×|\bx ?[\dnk]/i.test(label))
     : jobs.size === 1 || drawn.every(namesModel);

@@ -58,10 +58,16 @@ interface Arrows {
   sideEffects: Link[];
 }
 
-/** Arrows with the same label are taken together, if another label is the alternative. */
-function groupAlternatives(links: readonly Link[]): Link[][] {
-  // A link without a label is its own key, and so forms a group by itself.
-  const byLabel = group(links, (link) => link.label || link);
+/**
+ * Arrows with the same label are taken together, if another label is the alternative. So are those without a label,
+ * if their paths are merged.
+ */
+function groupAlternatives(chart: ClassifiedChart, links: readonly Link[]): Link[][] {
+  const plain = links.filter(({ label }) => !label);
+  const isFork =
+    !chart.isLangGraph && plain.length > 1 && plain.length < links.length && meetAtMerger(chart, plain);
+  // Any other link without a label is its own key, and so forms a group by itself.
+  const byLabel = group(links, (link) => link.label || (isFork ? '' : link));
   const hasSeveralLabels = [...byLabel.keys()].filter((key) => typeof key === 'string').length > 1;
   return hasSeveralLabels ? [...byLabel.values()] : links.map((link) => [link]);
 }
@@ -93,10 +99,10 @@ const countTargets = (links: readonly Link[]): number => new Set(links.map(({ ta
 const takeAll = (links: readonly Link[]): Route => ({ next: [{ to: targetsOf(links) }], thresholds: [] });
 
 /** One branch for each of the `alternatives`. The rest of the `outgoing` links are taken in every branch. */
-function takeOneOf(outgoing: readonly Link[], alternatives: readonly Link[]): Route {
+function takeOneOf(chart: ClassifiedChart, outgoing: readonly Link[], alternatives: readonly Link[]): Route {
   if (countTargets(alternatives) < 2) return takeAll(outgoing);
   const always = outgoing.filter((link) => !alternatives.includes(link));
-  const groups = groupAlternatives(alternatives);
+  const groups = groupAlternatives(chart, alternatives);
   const labels = groups.map(([{ label }]) => label.replace(/\s+/g, ' '));
   const stated = readProbabilities(labels);
   return {
@@ -173,7 +179,8 @@ function routeExported(chart: ClassifiedChart, outgoing: readonly Link[], { titl
   const dotted = outgoing.filter(({ isDotted }) => isDotted);
   // A function that returns a list of nodes is drawn like one that picks a node, but its paths are then joined.
   const fansOut = dotted.length > 1 && FORK_NAME.test(title) && meetAtMerger(chart, dotted);
-  if (!fansOut) return { ...takeOneOf(outgoing, dotted), guess: dotted.length > 1 ? 'one' : undefined };
+  if (!fansOut)
+    return { ...takeOneOf(chart, outgoing, dotted), guess: dotted.length > 1 ? 'one' : undefined };
   // An arrow straight to the merging node is not one of the parallel paths.
   const parallel = outgoing.filter(({ target }) => !MERGER_NAME.test(chart.nodes.get(target)?.words ?? ''));
   return { ...takeAll(parallel.length > 0 ? parallel : outgoing), guess: 'all' };
@@ -195,7 +202,7 @@ function routeOneWay(chart: ClassifiedChart, outgoing: readonly Link[], main: re
   if (main.length !== 1 || link.target === END || !isConditional(link)) return always;
   if (isException(chart, link)) {
     const otherwise = plainLink(link.source, END);
-    return { ...takeOneOf([...outgoing, otherwise], [link, otherwise]), guess: 'sometimes' };
+    return { ...takeOneOf(chart, [...outgoing, otherwise], [link, otherwise]), guess: 'sometimes' };
   }
   return { next: [{ ...always.next[0], label: toBranchLabel(link) }], guess: 'always', thresholds: [] };
 }
@@ -231,7 +238,7 @@ function routeDottedAlternatives(
     endsRun(chart, link) ||
     (link.arrowheads === 1 && isOnCycle(chart, link) && !UNCONDITIONAL.test(toWords(link.label)));
   if (node.takes || solid.length === 0 || dotted.length === 0 || !dotted.every(isInstead)) return undefined;
-  if (solid.length === 1) return { ...takeOneOf(outgoing, main), guess: 'one' };
+  if (solid.length === 1) return { ...takeOneOf(chart, outgoing, main), guess: 'one' };
   if (guessTaken(chart, solid, node) !== 'all') return undefined;
   const together = { to: targetsOf([...solid, ...sideEffects]) };
   const instead = dotted.map((link) => ({ to: targetsOf([link, ...sideEffects]) }));
@@ -242,6 +249,6 @@ function routeOneOrAll(chart: ClassifiedChart, { outgoing, main }: Arrows, node:
   // Authors also draw a diamond or a state before work in parallel, and then leave its arrows without conditions.
   const isSettled = node.takes === 'all' || (node.takes === 'one' && hasAlternatives(node, main));
   const taken = isSettled ? node.takes : guessTaken(chart, main, node);
-  const route = taken === 'one' ? takeOneOf(outgoing, main) : takeAll(outgoing);
+  const route = taken === 'one' ? takeOneOf(chart, outgoing, main) : takeAll(outgoing);
   return { ...route, guess: isSettled ? undefined : taken };
 }

@@ -36,6 +36,9 @@ export function toTitle(label: string): string {
   return toWords(title).replace(/ node$/, '');
 }
 
+/** The title that "voter 1" and "voter b" share. */
+export const toJob = (title: string): string => title.replace(/ (?:\d+|\w)$/, '');
+
 // Where a run starts and ends.
 
 export const STARTS = anyOf('start begin inicio início début начало старт 开始 開始 시작');
@@ -48,7 +51,7 @@ export const END_WORD = isExactly(ENDS);
 export const ENDING =
   contains(`${ENDS} exit finish(?:ed)? completed? abort(?:ed)? cancel(?:l?ed)? abandon(?:ed)?
   terminated? halt(?:ed)? fail(?:ed|ure)? rejected`);
-export const REPLY_WORD = contains('answer response reply');
+export const REPLY_WORD = contains('answer response reply final');
 /** A node that stands for the person who starts a run, and not for a step. */
 export const PERSON_NAME = isExactly(`(?:(?:end|human) )?${PERSON}|user browser`);
 export const REQUEST_WORD = contains('query question request user');
@@ -68,7 +71,7 @@ export const CHOOSER_NAME = contains('supervisor agent llm model');
 export const COORDINATOR_NAME = contains('orchestrator coordinator');
 /** A step that divides the work among branches that run at once. */
 export const SPLITTER_NAME = contains(
-  'split(?:s|ter)? parallel fan_?out fork broadcast map scatter decompose spawns? concurrent(?:ly)? 并行',
+  'split(?:s|ter)? parallel fan_?out fork broadcast map scatter for_?each decompose spawns? concurrent(?:ly)? 并行',
 );
 export const FORK_NAME = contains('dispatch(?:er)? parallel fan_?out fork broadcast scatter');
 export const PARALLEL = contains('parallel concurrent(?:ly)? fan_?out');
