@@ -62,3 +62,8 @@ it.each([
 ])('takes the rows of a batch for different tasks if %s', (_, change) => {
   expect(new Set(guess({ ...grouped, ...change }).attempts.map(({ task }) => task)).size).toBe(8);
 });
+
+it.each(['round', 'retry'])('has no doubt about a column "%s" that numbers the retries', (name) => {
+  const log = { model: 'm', task: 'a b b c c d d e', [name]: '1 1 2 1 2 1 2 1', correct: '1 0 1 0 0 0 1 1' };
+  expect(guess(log)).toMatchObject({ marks: 'a+ b- c- d- e+', doubts: [] });
+});

@@ -17,7 +17,7 @@ import { createGrader, isErrorMark, isUnmarked, listFailureKinds } from './marks
 import { isAverageName, isCrashName, isErrorName } from './columnKinds.ts';
 import type { AttemptColumns, AttemptRole } from './names.ts';
 import { dropReruns } from './repeats.ts';
-import { readNumbers, separateRetries } from './retries.ts';
+import { offersRetryNumber, readNumbers, separateRetries } from './retries.ts';
 import { readRejection } from './verdicts.ts';
 
 /** A column such as "accuracy" holds averages if more than this share of its values lie between 0 and 1. */
@@ -259,7 +259,8 @@ export function readLayout(layout: AttemptLayout): AttemptSet {
     ...describeErrors(layout, wrongRows),
     ...describePartialCredit(grades.filter((grade) => grade > 0 && grade < 1).length),
   ];
-  return { attempts, ...(retries.length > 0 && { retries }), columns, warnings, doubts };
+  if (retries.length === 0) return { attempts, columns, warnings, doubts };
+  return { attempts, retries, columns, warnings, doubts: doubts.filter((one) => !offersRetryNumber(one)) };
 }
 
 export const readAttempts = (table: CellTable, chosen?: AttemptColumns): AttemptSet =>

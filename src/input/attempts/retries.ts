@@ -3,6 +3,7 @@ import { groups, min, sort } from 'd3';
 import { columnKey, type TextRow } from '../delimited.ts';
 import { isNumeric } from '../numbers.ts';
 import { countOf, type ImportReport } from '../report.ts';
+import type { Doubt } from './finder.ts';
 import { leafOf } from './names.ts';
 
 /** With fewer failed first attempts than this, the pattern of retries can arise by chance. */
@@ -18,15 +19,19 @@ interface Outcome {
   isRejected?: boolean;
 }
 
+const numbersRetries = (name: string): boolean => RETRY_NUMBER_NAME.test(columnKey(leafOf(name)));
+
+/** Whether a doubt only offers to split the rows by the column that numbers their retries. */
+export const offersRetryNumber = ({ role, alternatives }: Doubt): boolean =>
+  role === 'group' && alternatives.length === 1 && numbersRetries(alternatives[0].split(',').at(-1) ?? '');
+
 /** Each row's place among the attempts at its task, if a column tells it. `repeat` are those that number attempts. */
 export function readNumbers(
   names: readonly string[],
   rows: readonly TextRow[],
   repeat: readonly number[],
 ): number[] | undefined {
-  const named = [...names.keys()].filter((column) =>
-    RETRY_NUMBER_NAME.test(columnKey(leafOf(names[column]))),
-  );
+  const named = [...names.keys()].filter((column) => numbersRetries(names[column]));
   const counter = [...named, ...repeat].findLast(
     (column) =>
       rows.every(({ cells }) => isNumeric(cells[column] ?? '')) &&
