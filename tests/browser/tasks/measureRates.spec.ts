@@ -22,7 +22,7 @@ test('a dropped log gives a workflow its rates, in one step of Undo', async ({ p
   await expect(field('Worker: Accuracy, cheap')).toHaveValue('40%');
   await dropFile(page, 'log.csv', LOG);
   const dialog = page.getByRole('dialog');
-  await expect(dialog.getByRole('row', { name: /^Retry success/ })).toContainText(/0\.42×.*8 of 32/);
+  await expect(dialog.getByRole('row', { name: /^Retry success/ })).toContainText(/8 of 32.*0\.42×/);
   await expect(dialog.getByRole('button', { name: 'Use these rates' })).toBeDisabled();
   await playground.picker('A row was').selectOption('A whole job');
   await playground.picker('Reviewer’s model').selectOption('Strong');

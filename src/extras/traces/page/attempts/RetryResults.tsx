@@ -51,8 +51,17 @@ export function RetryResults({
       <div className="report-stack">
         <ReportTable
           caption="Rates for a workflow"
-          headers={headers}
-          rows={rows.map(([header, ...cells]) => ({ key: header, header, cells }))}
+          headers={headers.slice(0, -1)}
+          rows={rows.map(([label, value, interval, counts]) => ({
+            key: label,
+            // As a column, the counts would not fit a phone.
+            header: (
+              <>
+                {label} <small>{counts}</small>
+              </>
+            ),
+            cells: [value, interval],
+          }))}
         />
         {describeMissingRates(rates).map((note) => (
           <p key={note} className="report-note">
