@@ -23,6 +23,7 @@ const { goBackTo, removeRun, renameRun, sendToRun } = await import(
 const { chooseModule, removeModule } = await import('../../../src/app/playground/controls/store/choosing.ts');
 const { revealModule } = await import('../../../src/app/playground/controls/store/revealing.ts');
 const { modulesOf } = await import('../../../src/document/parameters.ts');
+const { toggleOption } = await import('../../../src/document/comparison.ts');
 const { extras } = await import('../../../src/app/extras.ts');
 Object.assign(extras, entries);
 const { UrlState } = await import('../../../src/app/playground/frame/store/urlState.ts');
@@ -405,6 +406,16 @@ describe('a file', () => {
       report: { title: 'Read the pasted text.' },
     });
     expect(controller.state.lastImport?.file.name).toBe('edges.csv');
+  });
+
+  it('with a changed chart says that the ticked runs have gone', async () => {
+    await open('flow.mmd', 'flowchart LR\nPlanner --> W[Writer]');
+    const { document: opened, catalog } = controller.state;
+    await controller.open(toggleOption(catalog, opened, { path: 'environment.strongFor' }, 'only:Writer'));
+    expect(controller.state.document.pinned).toHaveLength(1);
+    await open('flow.mmd', 'flowchart LR\nPlanner --> W[Answer writer]');
+    expect(controller.state.document.pinned).toEqual([]);
+    expect(controller.state.report?.lines.join()).toContain('The runs that you had ticked were removed');
   });
 
   it('with measurements opens in Scaling', async () => {
