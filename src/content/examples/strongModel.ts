@@ -121,7 +121,7 @@ export const strongModelExamples = defineExamples([
     title: 'A model for each role',
     question: 'Which role deserves the strong model?',
     description:
-      'Workers divide one job, and a reviewer sends wrong parts back. Catching 95% is a best case: enter your own rates under Roles.',
+      'Workers divide a job, and a reviewer sends wrong parts back. Catching 95% is a best case: enter your rates under Roles.',
     summary:
       'The workers. A strong reviewer finds the mistakes, but cheap retries mend too few. One strong agent does nearly as well for less.',
     answer: { word: wordRoles, why: explainRoles, metrics: [COST, OUT_OF_RETRIES, UNNOTICED] },

@@ -121,8 +121,6 @@ export interface PoolsFlow {
   options: readonly string[];
   /** At least one. `guess` and `favourite` index the options, and the guess is -1 at first. `tries` are all that it knows of. */
   learners: readonly { agent: number; guess: number; favourite: number; tries?: number }[];
-  /** The metric of the percentage of picks that were the favourite. */
-  picked: FullName;
   /** Each has a link to every other. */
   isComplete: boolean;
   /** The tries that each knows, if all share with all. */

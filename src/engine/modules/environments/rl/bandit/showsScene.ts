@@ -70,7 +70,6 @@ export function showsScene(state: Audiences, host: Host): FlowScene {
     note: nameCause(state.steps, known, isPooled),
     options: Array.from({ length: state.armCount }, (_, arm) => nameShow(arm)),
     learners,
-    picked: 'environment.optimal',
     isComplete,
     pooled: isPooled ? known : undefined,
     sample: state.recentTries,
