@@ -54,10 +54,12 @@ function wordGrowth(team: DesignResult): Wording {
   if (team.points.every(({ mean }) => mean === 0)) return say`The team solves nothing at any size.`;
   const { peak } = team.shape;
   if (peak !== undefined) return say`The team solves most with about ${sizeOf(peak)}.`;
-  if (!hasStalled(team))
-    return slowsDown(team) ? say`More agents add less and less.` : say`More agents keep solving more.`;
   // The best size need not be the last, even where the fall after it is too small for a peak.
   const best = Math.max(...team.points.map(({ mean }) => mean));
+  if (!hasStalled(team)) {
+    if (slowsDown(team)) return say`More agents add less and less.`;
+    if (lastPoint(team).mean === best) return say`More agents keep solving more.`;
+  }
   const enough = team.points.find(({ mean }) => STALLS * mean > best) ?? lastPoint(team);
   return say`Beyond about ${sizeOf(enough.at)}, more add little.`;
 }

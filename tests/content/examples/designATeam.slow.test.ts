@@ -170,8 +170,11 @@ it.each<[string[], Settings, string]>([
   expect(text.includes('more add little')).toBe(labels.includes('Orchestrator'));
 });
 
-it('measures what more agents add against the best size, and not the last', () => {
-  const points = Object.entries({ 16: 3.9, 32: 6.2, 48: 7.5, 64: 6.9 }).map(([at, mean]) => ({
+it.each([
+  { 16: 3.9, 32: 6.2, 48: 7.5, 64: 6.9 },
+  { 16: 2.67, 32: 4.42, 48: 6.34, 64: 6.33 },
+])('measures what more agents add against the best size, and not the last: %j', (outputs) => {
+  const points = Object.entries(outputs).map(([at, mean]) => ({
     at: Number(at),
     mean,
     metric: () => 10,
