@@ -135,7 +135,7 @@ export const strongModelExamples = defineExamples([
     sliderStops: {
       agents: [1, 2, 4, 8, 16, 32],
       [RETRY_SUCCESS]: [0.13, 0.25, 0.5, 0.75, 1.2, 1.8],
-      [CATCHES]: [0.5, 0.7, 0.85, 0.95],
+      [CATCHES]: [0.5, 0.6, 0.7, 0.8, 0.9, 0.95],
     },
     slidersReplayFrom: 0,
     stillAt: 1886,
