@@ -15,7 +15,7 @@ const throughput = {
 } as const;
 
 export const architectureClass = buildClass({
-  number: 2,
+  id: 'class-2',
   keywords: 'monolith, microservices, lock, contention, coherency, architecture',
   goal: 'Test the claim that microservices scale better. You will compute a lock’s limit, explain a peak, and choose an architecture.',
   preparation: 'Students should know what a server, a queue and a lock are.',

@@ -16,8 +16,8 @@ type ClassStep = Step & { id: string };
 type HomeworkStep = ClassStep & { explain: string; modelAnswer: string };
 
 interface ClassPlan {
-  /** Its place in the course, from 1. */
-  number: number;
+  /** That of one of `courseClasses`. */
+  id: string;
   keywords: string;
   goal: string;
   /** What students must know, and what the teacher should. */
@@ -58,8 +58,9 @@ const withMarking = ({ modelAnswer, notes = '', ...step }: HomeworkStep): Step =
 });
 
 export function buildClass(plan: ClassPlan): BuiltInLesson {
-  const { number, keywords, goal, claim, takeaway, sources } = plan;
-  const { id, question } = courseClasses[number - 1];
+  const { id, keywords, goal, claim, takeaway, sources } = plan;
+  const number = courseClasses.findIndex((one) => one.id === id) + 1;
+  const { question } = courseClasses[number - 1];
   const { notes: verdictNotes, ...verdict } = plan.verdict;
   const taught = [
     {

@@ -4,7 +4,7 @@ import { gossip } from '../gossip.ts';
 import { buildClass, reuse } from './buildClass.ts';
 
 export const communicationClass = buildClass({
-  number: 3,
+  id: 'class-3',
   keywords: 'communication overhead, messages, quadratic, hub, gossip, consensus, quorum',
   goal: 'Test the claim that communication grows exponentially. You will count messages, estimate gossip’s time and size a quorum.',
   preparation: 'Students should know squares and logarithms.',

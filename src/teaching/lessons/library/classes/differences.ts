@@ -3,7 +3,7 @@ import { trust } from '../trust.ts';
 import { buildClass, reuse } from './buildClass.ts';
 
 export const differencesClass = buildClass({
-  number: 5,
+  id: 'class-5',
   keywords: 'heterogeneity, specialists, incentives, free riding, trust',
   goal: 'Test the claim that unlike agents are an obstacle. You will route work by skill, repair a reward, and set a trust threshold.',
   preparation:

@@ -3,7 +3,7 @@ import { robustness } from '../robustness.ts';
 import { buildClass, reuse } from './buildClass.ts';
 
 export const failuresClass = buildClass({
-  number: 6,
+  id: 'class-6',
   keywords: 'robustness, redundancy, correlated failures, erasure coding, self-healing',
   goal: 'Test the claim that redundancy makes a system robust. You will estimate failures, spot correlated ones, and price a defence.',
   preparation: 'Students should be able to multiply independent probabilities.',

@@ -2,7 +2,7 @@ import { teams } from '../teams.ts';
 import { buildClass, reuse } from './buildClass.ts';
 
 export const moreAgentsClass = buildClass({
-  number: 1,
+  id: 'class-1',
   keywords: 'LLM agent teams, team size, single agent, handoffs, token cost',
   goal: 'Test the claim that more agents get more done. You will tell which tasks divide, price a team, and check a model against measurements.',
   preparation:

@@ -6,7 +6,7 @@ const views = ['compare', 'charts'] as const;
 const scaling = { tile: false };
 
 export const sharingClass = buildClass({
-  number: 4,
+  id: 'class-4',
   keywords: 'reinforcement learning, sharing experience, exploration, credit assignment',
   goal: 'Test the claim that learners should share everything. You will explain slow exploration, decide when to share, and recognize credit assignment.',
   preparation: 'Students need only this idea: a learner tries actions, and repeats those that were rewarded.',
