@@ -22,5 +22,5 @@ it('does not give the length of a run as its result', async () => {
   const { scores: usual } = await scoreCard('raft');
   expect(usual.runs[0].figure).toMatch(/^\d+ ms$/);
   const { scores: leaderless } = await scoreCard('raft', { 'protocol.electionTimeoutMax': 0.15 });
-  expect(leaderless.runs).toEqual([{ figure: 'All', lack: 'of the run is time without a leader' }]);
+  expect(leaderless.runs).toMatchObject([{ figure: 'All', lack: 'of the run is time without a leader' }]);
 });

@@ -49,7 +49,7 @@ const MEANINGS: readonly { meaning: string; words: RegExp; hues: readonly Hue[] 
   {
     meaning: 'message',
     words:
-      /^(messages?|network|coordination|updating the others)\b|^(reading|result|request \(1 in \d+ shown\))$/i,
+      /^(messages?|network|coordination|updating the others)\b|: (one|all) to all$|^(reading|result|traffic|clients and repairs|request \(1 in \d+ shown\))$/i,
     hues: ['pink'],
   },
 ];

@@ -46,6 +46,7 @@ describe('the bars of Each agent', () => {
         ['Run 0', 3, 'Agent 3', 2],
         ['Run 0', 4, 'Agent 4', -1],
       ],
+      runs: [0, 0, 0, 0],
     });
   });
 

@@ -1,5 +1,6 @@
 import { expect, it } from 'vitest';
 import { followCommands } from '../../../src/document/linkedRuns.ts';
+import { subjectOfHeadline } from '../../../src/document/settle.ts';
 import type { Reading } from '../../../src/content/examples/answer.ts';
 import { contrast, YES_IF_HIGHER } from '../../../src/content/examples/resultPhrases.ts';
 import type { Command } from '../../../src/engine/contract/command.ts';
@@ -62,9 +63,14 @@ it.each<[string, string, Value, RegExp]>([
   expect((await headlineOf(tweak(findExample(id).document, path, value))).text).toMatch(sentence);
 });
 
-it.each(['partition', 'raft', 'gossip', 'quorums'])('%s has the same headline after a crash', async (id) => {
-  const { document } = findExample(id);
-  const commands: Command[] = [{ do: 'crash', agent: 0, time: 1 }];
-  const pinned = followCommands(catalog, document, commands);
-  expect(await headlineOf({ ...document, commands, pinned })).toEqual(await headlineOf(document));
-});
+it.each(['partition', 'raft', 'gossip', 'quorums'])(
+  '%s has the same finding after a crash, under a headline about the crash',
+  async (id) => {
+    const { document } = findExample(id);
+    const commands: Command[] = [{ do: 'crash', agent: 0, time: 1 }];
+    const pinned = followCommands(catalog, document, commands);
+    const crashed = { ...document, commands, pinned };
+    expect(await headlineOf(subjectOfHeadline(crashed))).toEqual(await headlineOf(document));
+    expect((await headlineOf(crashed)).text).toContain('your crash');
+  },
+);
