@@ -521,3 +521,11 @@ it('runs the merged paths of a rhombus together', () => {
   const gate = chart('Writer --> G{Gate} --> French & German --> Merge', 'G -->|failure| End');
   expect(outline(gate).Gate).toBe('French+German | end');
 });
+
+it.each([
+  [{ Planner: 0.7 }, 70],
+  [{ Planner: 0.7, Translator: 0.9 }, 63],
+])('passes results through a loop that has no rates yet: %j', (rates, success) => {
+  const text = chart('Planner --> Writer --> Reviewer -->|pass| Translator', 'Reviewer -->|fail| Writer');
+  expectNear(measure(withRates(importWorkflow(text), rates)).success, success);
+});

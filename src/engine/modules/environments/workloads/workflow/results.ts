@@ -230,7 +230,9 @@ export class Results {
     // Rejected work without a branch to take has given up.
     const when = branch?.when ?? (isRejected ? 'rejected' : 'always');
     const result = this.results[visit];
-    if (when === 'always' || (result.isSentBack && when !== 'usedUp')) return;
+    // Work that has come round to its sender gets a new verdict, also if no node on the way has a rate.
+    const hasComeRound = this.visited[result.sentBackBy.at(-1) ?? 0] === this.visited[visit];
+    if (when === 'always' || (result.isSentBack && !hasComeRound && when !== 'usedUp')) return;
     this.hasRunOutOfRetries ||= when === 'usedUp' || (isRejected && when === 'approved');
     const sentBackBy = result.sentBackBy.filter((sender) => this.visited[sender] !== this.visited[visit]);
     if (when === 'rejected' || branch?.redoes) {
