@@ -88,8 +88,11 @@ class Announcer {
     if (!this.action && isActing(state) && !isActing(previous)) this.rememberWords();
     const text = confirmChange(state, previous);
     if (text) announceIfQuiet(text);
-    if (state.opened !== previous.opened) this.action = undefined;
-    else if (changesResult(state, previous)) this.action = { at: Date.now() };
+    if (state.opened !== previous.opened) {
+      this.action = undefined;
+      // An action that comes before this document's first result must not be compared with another document's.
+      this.known = { parts: [] };
+    } else if (changesResult(state, previous)) this.action = { at: Date.now() };
     else if (state.session === previous.session) return;
     this.unreadEvent = undefined;
     this.awaitsRecoveryUntil = 0;
