@@ -529,3 +529,11 @@ it.each([
   const text = chart('Planner --> Writer --> Reviewer -->|pass| Translator', 'Reviewer -->|fail| Writer');
   expectNear(measure(withRates(importWorkflow(text), rates)).success, success);
 });
+
+it('takes one of several arrows back, although one leads to a merging node', () => {
+  const text = chart(
+    'Start --> Search --> Synthesizer --> Critic -->|pass| End',
+    'Critic --> Search & Synthesizer',
+  );
+  expect(outline(text).Critic).toBe('end | Search ×2 | Synthesizer ×2');
+});

@@ -21,6 +21,7 @@ import {
 import { findCalls } from './calls.ts';
 import { type Link, plainLink } from './diagram.ts';
 import type { ChartNode } from './flowchart.ts';
+import { goesBack } from './shape.ts';
 import { goRoundOnce } from './wiring.ts';
 import {
   comparesValue,
@@ -64,8 +65,10 @@ interface Arrows {
  */
 function groupAlternatives(chart: ClassifiedChart, links: readonly Link[]): Link[][] {
   const plain = links.filter(({ label }) => !label);
-  const isFork =
-    !chart.isLangGraph && plain.length > 1 && plain.length < links.length && meetAtMerger(chart, plain);
+  const mayFork = !chart.isLangGraph && plain.length > 1 && plain.length < links.length;
+  const leadsOn = (link: Link): boolean =>
+    !goesBack(chart.links, link) && !MERGER_NAME.test(chart.nodes.get(link.target)?.words ?? '');
+  const isFork = mayFork && plain.every(leadsOn) && meetAtMerger(chart, plain);
   // Any other link without a label is its own key, and so forms a group by itself.
   const byLabel = group(links, (link) => link.label || (isFork ? '' : link));
   const hasSeveralLabels = [...byLabel.keys()].filter((key) => typeof key === 'string').length > 1;
