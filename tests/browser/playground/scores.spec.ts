@@ -30,7 +30,7 @@ test('a mean at a deadline names it, and has no second estimate beside it', { ta
   await playground.seek(0.5);
   const pane = page.locator('.playground-pane').first();
   await expect(pane.locator('.playground-number')).toHaveText(/^70% favourite picked, mean after 10\ss$/);
-  await expect(pane.locator('.playground-live')).toHaveCount(0);
+  await expect(pane.locator('.playground-live')).toBeEmpty();
   await expect(page.getByText(/^Mean of 48 runs after 10\ss/)).toBeVisible();
 });
 
