@@ -92,7 +92,7 @@ const steps = {
   async 'Design a team draws its team, and answers a choice'() {
     location.hash = 'playground?example=design-a-team';
     const headline = '.playground-result[data-stale=false]';
-    await find(headline, /of their time reading reports/);
+    await find(headline, /of their time to reading reports/);
     await click('.button-row button', /^Gossip$/);
     await click('.button-row button', /^Specialists$/);
     await find('.button-row [aria-pressed=true]', /^Specialists$/);
