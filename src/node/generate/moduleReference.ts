@@ -13,7 +13,10 @@ Every module with its parameters and metrics. This page is generated from the ca
 
 Scenario files and the command line use ids, prefixed by the family: \`protocol.fanout\`, \`faults.0.many\`,
 \`environment.spread\`. Values are given as a file holds them, so a parameter that the page shows as 20% is 0.2.
-A live parameter can change during a run. A role, a knob and a note [keep Compare fair](library.md#rank-fairly-in-compare).`;
+A live parameter can change during a run. A role, a knob and a note [keep Compare fair](library.md#rank-fairly-in-compare).
+
+A weakness is a reason that Compare may give for a loss, once it has tested it. For example, it blames Gossip's wait
+for the next round only if much shorter rounds close half of the gap.`;
 
 const parameterColumns = ['Parameter', 'Default', 'Values', 'Description'];
 const metricColumns = ['Metric', 'Unit', 'Description'];
@@ -52,7 +55,7 @@ const describeNote = ({ text, isUnranked }: CompareNote): string =>
   `Compare may ${isUnranked ? 'leave a row unranked' : 'remark'}: “${text}”.`;
 
 const describeWeakness = ({ clause, test }: Weakness): string =>
-  `Compare may say that it is behind because ${clause}. Test: ${code(test.path)} ${test.value === undefined ? 'off' : `= ${test.value}`}.`;
+  `Weakness: ${clause}. Tested with ${code(test.path)} ${test.value === undefined ? 'off' : `= ${test.value}`}.`;
 
 /** What a parameter declares for Compare, as sentences. */
 function describeForCompare(param: Param): string[] {
