@@ -1,6 +1,7 @@
 /**
  * A migration for grading. Up to 0.16, a lesson's menu offered every module and rebuilt the scenario around it. A stored
- * solution holds those settings, and they count only if this file arrives at the same ones. So its rules must not change.
+ * solution holds those settings, and they count only if this file arrives at the same ones. So its results must not
+ * change, even when the rules that it imports do. Its test compares them with stored ones.
  */
 import { missingPrerequisite } from '../../document/availability.ts';
 import { type Family, isListFamily } from '../../document/family.ts';
