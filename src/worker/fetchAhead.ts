@@ -1,15 +1,11 @@
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { engineParts } from './engineParts.ts';
 import workerUrl from './engineWorker.ts?worker&url';
+import { listModules } from './listModules.ts';
 import { isExported } from './start.ts';
 import wholeWorkerUrl from './wholeEngineWorker.ts?worker&url';
 
 const requested = new Set<number>();
-
-const listModules = (scenario: Scenario): string[] =>
-  Object.entries(scenario).flatMap(([family, choices]) =>
-    [choices].flat().map((choice: { id?: string } | undefined) => `${family} ${choice?.id}`),
-  );
 
 /**
  * Downloads the code of some scenarios' modules into the browser's cache. The worker would ask for it only once it has

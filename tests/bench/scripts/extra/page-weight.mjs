@@ -5,7 +5,7 @@ import { serveOverMobileLink } from '../../browser/mobileLink.mjs';
 
 const LOADS = 3;
 const pages = [
-  { name: 'the start page', hash: '', target: 533 },
+  { name: 'the start page', hash: '', target: 530 },
   { name: 'how-far', hash: 'playground?example=how-far', target: 850 },
   { name: 'the tour', hash: 'lessons/when-and-why/1', target: 950 },
   { name: 'Your system', hash: 'your-system', target: 950 },
