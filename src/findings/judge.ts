@@ -2,13 +2,16 @@
 import { meanOf } from '../analysis/statistics/interval.ts';
 import {
   compareOutcomes,
-  defaultMargin,
-  type Outcomes,
+  findImbalance,
+  mayLead,
+  type Result,
   type Tolerance,
-} from '../analysis/statistics/relation.ts';
+} from '../analysis/statistics/outcomes.ts';
+import { defaultMargin } from '../analysis/statistics/relation.ts';
 import type { Compared } from '../analysis/studies/scaling/experiment.ts';
 import type { NoLead } from '../content/examples/finding.ts';
-import { type Served, servesLess, serveUnequally } from '../analysis/statistics/leftOut.ts';
+
+export type { Result };
 
 /** A percentage within this many points of its best is a success, and within as many of its worst a failure. */
 const NEAR_LIMIT = 10;
@@ -24,15 +27,8 @@ export interface Rules extends Tolerance {
 export const marginOf = (a: number, b: number, { margin, isPercent }: Rules): number =>
   margin ?? defaultMargin(a, b, isPercent);
 
-/** One design's result in each seed, and the work that it leaves out. */
-export interface Result extends Served {
-  outcomes: Outcomes;
-}
-
-/** Whether the first clearly leads. It never does if it serves clearly less. */
 export const isBetter = (a: Result, b: Result, rules: Rules): boolean =>
-  !servesLess(a, b) &&
-  compareOutcomes(a.outcomes, b.outcomes, rules) === (rules.better === 'more' ? 'ahead' : 'behind');
+  compareOutcomes(a, b, rules) === 'ahead';
 
 /** Who wins at one setting, or else why the best two designs have no lead. A line is a design's position. */
 export type PointVerdict =
@@ -44,11 +40,11 @@ export type PointVerdict =
       beatsOthers?: true;
     };
 
-function explainNoLead(first: Result, second: Result, rules: Rules): NoLead {
-  if (serveUnequally(first, second)) return 'unequal';
-  const [best, rival] = [first.outcomes, second.outcomes];
+function explainNoLead(best: Result, rival: Result, rules: Rules): NoLead {
   if (rules.isPercent && !rules.isNeutral) {
-    const scores = [best, rival].map(meanOf).map((mean) => (rules.better === 'more' ? mean : 100 - mean));
+    const scores = [best, rival]
+      .map(({ outcomes }) => meanOf(outcomes))
+      .map((mean) => (rules.better === 'more' ? mean : 100 - mean));
     if (scores.every((score) => score >= 100 - NEAR_LIMIT)) return 'succeed';
     if (scores.every((score) => score <= NEAR_LIMIT)) return 'fail';
   }
@@ -63,10 +59,11 @@ export function judgePoint(designs: readonly Result[], rules: Rules): PointVerdi
     (a, b) => sign * (meanOf(designs[a].outcomes) - meanOf(designs[b].outcomes)),
   );
   const rivals = others.filter((other) => !isBetter(designs[best], designs[other], rules));
-  const rival = rivals.find((other) => servesLess(designs[best], designs[other])) ?? rivals.at(0);
+  const rival = rivals.find((other) => !mayLead(designs[best], designs[other], rules.better)) ?? rivals.at(0);
   if (rival === undefined) return { kind: 'winner', line: best };
-  const kind = explainNoLead(designs[best], designs[rival], rules);
-  const beatsOthers = kind !== 'unequal' && rivals.length === 1 && others.length > 1;
+  const imbalance = findImbalance(designs[best], designs[rival]);
+  const kind = imbalance ?? explainNoLead(designs[best], designs[rival], rules);
+  const beatsOthers = !imbalance && rivals.length === 1 && others.length > 1;
   return { kind, lines: [Math.min(best, rival), Math.max(best, rival)], ...(beatsOthers && { beatsOthers }) };
 }
 

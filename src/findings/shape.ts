@@ -1,5 +1,6 @@
 /** What a line does along its axis, read from its points and never from a fitted law. */
-import { compareOutcomes, defaultMargin, isLead } from '../analysis/statistics/relation.ts';
+import { compareOutcomes } from '../analysis/statistics/outcomes.ts';
+import { defaultMargin, isLead } from '../analysis/statistics/relation.ts';
 import { pooledMargins } from '../analysis/statistics/scaling/shape.ts';
 import { groupByValue } from '../analysis/statistics/scaling/sizes.ts';
 import type { ScalingCurve } from '../analysis/studies/scaling/curve.ts';
@@ -59,7 +60,7 @@ function differ(a: LinePoint, b: LinePoint, rules: ShapeRules): boolean {
   const gap = Math.abs(a.mean - b.mean);
   if (gap <= marginOf(a, b, rules)) return false;
   return a.outcomes && b.outcomes
-    ? isLead(compareOutcomes(a.outcomes, b.outcomes, rules))
+    ? isLead(compareOutcomes({ outcomes: a.outcomes }, { outcomes: b.outcomes }, rules))
     : gap > Math.hypot(a.noise, b.noise);
 }
 

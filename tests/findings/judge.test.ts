@@ -1,6 +1,6 @@
 import { randomLcg, randomNormal, range } from 'd3';
 import { describe, expect, it } from 'vitest';
-import { compareOutcomes } from '../../src/analysis/statistics/relation.ts';
+import { compareOutcomes } from '../../src/analysis/statistics/outcomes.ts';
 import { judgePoint, type Rules } from '../../src/findings/judge.ts';
 
 const more: Rules = { better: 'more' };
@@ -8,6 +8,9 @@ const percent: Rules = { better: 'more', isPercent: true };
 const exact = (value: number): number[] => [value, value];
 /** Five seeds with this mean and a standard error of 1, so that a gap equals its t statistic. */
 const noisy = (mean: number): number[] => [-3, -1, 0, 1, 3].map((noise) => mean + noise);
+
+const relate = (a: number[], b: number[], rules: Rules) =>
+  compareOutcomes({ outcomes: a }, { outcomes: b }, rules);
 
 const judge = (designs: number[][], rules: Rules) =>
   judgePoint(
@@ -23,20 +26,14 @@ describe('a lead', () => {
   });
 
   it('needs more than a tenth, or two points of a percentage', () => {
-    expect([109, 111].map((value) => compareOutcomes(exact(value), exact(100), {}))).toEqual([
-      'tied',
-      'ahead',
-    ]);
-    expect([52, 53].map((value) => compareOutcomes(exact(50), exact(value), percent))).toEqual([
-      'tied',
-      'behind',
-    ]);
+    expect([109, 111].map((value) => relate(exact(value), exact(100), more))).toEqual(['tied', 'ahead']);
+    expect([52, 53].map((value) => relate(exact(50), exact(value), percent))).toEqual(['tied', 'behind']);
   });
 
   // With four degrees of freedom, the two-sided critical t is 2.776 at 5%, and 5.068 at 5% ÷ 7.
   it('allows for seven comparisons', () => {
     const zero = Array<number>(5).fill(0);
-    expect([5, 5.1].map((gap) => compareOutcomes(noisy(gap), zero, {}))).toEqual(['unknown', 'ahead']);
+    expect([5, 5.1].map((gap) => relate(noisy(gap), zero, more))).toEqual(['unknown', 'ahead']);
   });
 
   it('is not hidden by one very slow run', () => {
@@ -46,7 +43,7 @@ describe('a lead', () => {
 
   it('never contradicts the means', () => {
     const mostlyLower = [...Array<number>(47).fill(1), 1000];
-    expect(compareOutcomes(mostlyLower, Array<number>(48).fill(10), {})).toBe('unknown');
+    expect(relate(mostlyLower, Array<number>(48).fill(10), more)).toBe('unknown');
   });
 
   it('needs several designs, several seeds, and a result of each', () => {

@@ -1,6 +1,6 @@
 /**
- * The guard against winning by failing. A time or a cost covers only the work that was served, so the page, the command
- * and the library ask here before they name a lead or read a trend.
+ * The guard against winning by failing. A time or a cost covers only the work that was served, and this reads
+ * and words the rest. `outcomes.ts` applies it to every lead.
  */
 import type { LeftOut } from '../../engine/contract/frame.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
@@ -15,6 +15,8 @@ export interface Unserved {
   clause: string;
   /** For traffic that is held against a result in place of a share. `percent` is then 0, and `clause` names the result. */
   result?: Achieved;
+  /** Present if the result is only a lower bound, as a clause that says why. */
+  lowerBound?: string;
 }
 
 /** The main result of a scenario, in which more is better. */
@@ -72,6 +74,8 @@ export function readLeftOut(
 }
 
 export const percentLeftOut = ({ leftOut }: Served): number => leftOut?.percent ?? 0;
+
+export const isLowerBound = ({ leftOut }: Served): boolean => leftOut?.lowerBound !== undefined;
 
 /** Whether the first serves clearly less, or has a clearly lower result, and so cannot be ahead of the second. */
 export function servesLess(a: Served, b: Served): boolean {

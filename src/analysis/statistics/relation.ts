@@ -1,5 +1,5 @@
 /**
- * What a lead and a tie are. The page decides every lead between paired runs by `compareOutcomes`. The command line's
+ * What a lead and a tie are. The page decides every lead between paired runs in `outcomes.ts`. The command line's
  * tables use the plain 95% interval of `relateSeeds`.
  */
 import { difference, type Estimate, meanOf } from './interval.ts';
@@ -49,39 +49,4 @@ export function relateAmong(comparisons: number, gap: Estimate, freedom: number,
   if (!isLead(relation)) return relation;
   const widening = quantile95(freedom, comparisons) / quantile95(freedom);
   return relate({ mean: gap.mean, half: widening * gap.half }, margin);
-}
-
-/**
- * A lead between outcomes allows for about one slider's comparisons. The number is fixed, so that a setting has the
- * same verdict on every track and in every sentence.
- */
-const COMPARISONS = 7;
-
-/** Which differences matter. */
-export interface Tolerance {
-  /** Percentages are compared by their difference, and other positive measures by their ratio. */
-  isPercent?: boolean;
-  /** The largest difference that does not matter, in the measure's unit, if it has one of its own. */
-  margin?: number;
-}
-
-/** One result for each seed. Compared results have the same seeds in the same order. */
-export type Outcomes = readonly number[];
-
-/** "ahead" means that the first is higher. */
-export function compareOutcomes(a: Outcomes, b: Outcomes, rules: Tolerance): Relation {
-  const { isPercent } = rules;
-  const freedom = Math.min(a.length, b.length) - 1;
-  if (freedom < 1) return 'unknown';
-  // Designs that succeed in every run have a wide interval, but nothing is left to call.
-  if (a.length === b.length && a.every((value, seed) => value === b[seed])) return 'tied';
-  // Times and costs are skewed, and one very slow run would hide a lead in all the others.
-  const usesRatio = !isPercent && rules.margin === undefined && [...a, ...b].every((value) => value > 0);
-  const gap = usesRatio ? difference(a.map(Math.log), b.map(Math.log)) : difference(a, b, isPercent);
-  const margin = usesRatio
-    ? Math.log(1 + RELATIVE_MARGIN)
-    : (rules.margin ?? defaultMargin(meanOf(a), meanOf(b), isPercent));
-  const relation = relateAmong(COMPARISONS, gap, freedom, margin);
-  // A chart shows the means, which a lead must not contradict.
-  return isLead(relation) && gap.mean * (meanOf(a) - meanOf(b)) <= 0 ? 'unknown' : relation;
 }

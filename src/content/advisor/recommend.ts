@@ -2,7 +2,8 @@
 import type { AdvisorInputs } from '../questions/advisor/inputs.ts';
 import type { Design, Question } from '../questions/question.ts';
 import { estimate } from '../../analysis/statistics/interval.ts';
-import { compareOutcomes, type Outcomes, type Relation, relate } from '../../analysis/statistics/relation.ts';
+import { compareOutcomes, type Outcomes } from '../../analysis/statistics/outcomes.ts';
+import { type Relation, relate } from '../../analysis/statistics/relation.ts';
 import type { Sample } from '../../analysis/studies/sweep/sweep.ts';
 import { allDesigns } from '../questions/setting.ts';
 import { PASSES_PATH } from './question.ts';
@@ -148,7 +149,7 @@ export const paretoFront = <T extends TradeOff>(all: readonly T[]): T[] =>
 
 /** By the Playground's rule, so that a lead is still one when the user opens the two designs there. */
 export const relateSuccess = (first: TradeOff, second: TradeOff): Relation =>
-  compareOutcomes(first.outcomes, second.outcomes, { isPercent: true });
+  compareOutcomes(first, second, { isPercent: true, better: 'more' });
 
 export const isBehind = (design: TradeOff, other: TradeOff): boolean =>
   relateSuccess(design, other) === 'behind';

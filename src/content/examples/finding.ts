@@ -1,4 +1,5 @@
 /** What a document's curves show at the present settings, as data, and the means of putting it into words. */
+import type { Imbalance } from '../../analysis/statistics/outcomes.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Value } from '../../engine/contract/params.ts';
 
@@ -41,8 +42,8 @@ export interface DesignResult {
   beats(other: DesignResult, at?: number): boolean;
 }
 
-/** Why no design leads: the best two both succeed, both fail, are equal, vary too much to tell, or serve unequal shares of the work. */
-export type NoLead = 'succeed' | 'fail' | 'tie' | 'close' | 'unequal';
+/** Why no design leads: the best two both succeed, both fail, are equal, vary too much to tell, or have an imbalance. */
+export type NoLead = 'succeed' | 'fail' | 'tie' | 'close' | Imbalance;
 
 /** The contest at one value of the curve's axis, which is usually the number of agents. */
 export interface Standing {

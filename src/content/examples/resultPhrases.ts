@@ -1,10 +1,6 @@
 /** The decisions and phrases that the examples' answers share: a breakdown first, then a verdict and its figures. */
-import {
-  compareOutcomes,
-  defaultMargin,
-  type Relation,
-  relateEstimates,
-} from '../../analysis/statistics/relation.ts';
+import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
+import { defaultMargin, type Relation, relateEstimates } from '../../analysis/statistics/relation.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Conclusion, Reading, ResultStatement } from './answer.ts';
 import { serveUnequally } from '../../analysis/statistics/leftOut.ts';
@@ -34,7 +30,8 @@ export function relationOf(metric: string, a: Reading, b: Reading): Relation {
   const isPercent = a.unit(metric) === '%';
   const seeds = [a.bySeed(metric), b.bySeed(metric)];
   const arePaired = seeds.every((values) => values.length > 1 && values.every(Number.isFinite));
-  if (arePaired) return compareOutcomes(seeds[0], seeds[1], { isPercent });
+  if (arePaired)
+    return compareOutcomes({ outcomes: seeds[0] }, { outcomes: seeds[1] }, { isPercent, better: 'more' });
   return relateEstimates(first, second, defaultMargin(first.mean, second.mean, isPercent));
 }
 

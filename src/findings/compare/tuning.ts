@@ -1,5 +1,6 @@
 /** Tunes the one setting that an option declares as its knob, so that a list ranks designs and not their defaults. */
 import { meanOf } from '../../analysis/statistics/interval.ts';
+import { compareMeans } from '../../analysis/statistics/outcomes.ts';
 import { findKnob, withKnob } from '../../document/options.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { resultAt, rulesOf } from '../curves/reading.ts';
@@ -7,7 +8,6 @@ import { isBetter, type Result } from '../judge.ts';
 import type { ScalingSetup } from '../points/setup.ts';
 import type { TrialRunner } from '../why/trials.ts';
 import { planLine, type Sampling } from './line.ts';
-import { servesLess } from '../../analysis/statistics/leftOut.ts';
 
 /** A value is chosen on seeds that the list does not use, so that a lucky one cannot flatter its row. */
 const SEED_OFFSET = 1000;
@@ -38,15 +38,15 @@ export async function tuneOption(
     seeds: Math.max(MIN_SEEDS, Math.ceil(SEED_SHARE * scaling.sampling.seeds)),
     seedOffset: SEED_OFFSET,
   };
-  const sign = rules.better === 'more' ? -1 : 1;
-  let best: (Result & { value: number; loss: number }) | undefined;
+  const gainOver = (result: Result, other?: Result): number =>
+    other ? compareMeans(result, other, meanOf(result.outcomes) - meanOf(other.outcomes), rules.better) : 1;
+  let best: (Result & { value: number }) | undefined;
   for (const value of knob.values) {
     const result = await run(value, search);
-    const loss = result.outcomes.length > 0 ? sign * meanOf(result.outcomes) : Infinity;
-    const servesMore = best !== undefined && loss < Infinity && servesLess(best, result);
+    const gain = result.outcomes.length > 0 ? gainOver(result, best) : -1;
     // Bad values take the longest to simulate, so the search ends at the first that is worse than an earlier one.
-    if (best && !servesMore && (loss > best.loss || servesLess(result, best))) break;
-    if (servesMore || loss < (best?.loss ?? Infinity)) best = { ...result, value, loss };
+    if (best && gain < 0) break;
+    if (gain > 0) best = { ...result, value };
   }
   if (!best || best.value === knob.value) return null;
   const [tuned, present] = await Promise.all([run(best.value), run()]);

@@ -1,7 +1,7 @@
 /** Finds which of two designs leads where along the axis, and by how much. `contestWords.ts` words the result. */
 import { union } from 'd3';
-import { compareOutcomes } from '../../analysis/statistics/relation.ts';
-import { judgeCurves, meanAt, outcomesAt, resultAt } from '../curves/reading.ts';
+import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
+import { judgeCurves, meanAt, resultAt } from '../curves/reading.ts';
 import { isBetter, marginOf, type Rules } from '../judge.ts';
 import type { Design, Facts } from './facts.ts';
 
@@ -58,8 +58,7 @@ function measureGaps(pair: readonly Design[], at: readonly number[], { isPercent
 }
 
 function classifyDraw([a, b]: readonly Design[], shared: readonly number[], rules: Rules): Draw['kind'] {
-  if (shared.every((at) => compareOutcomes(outcomesAt(a, at), outcomesAt(b, at), rules) === 'tied'))
-    return 'tie';
+  if (shared.every((at) => compareOutcomes(resultAt(a, at), resultAt(b, at), rules) === 'tied')) return 'tie';
   const areClose = shared.every((at) => {
     const [x, y] = [a, b].map((design) => meanAt(design, at) ?? NaN);
     return Math.abs(x - y) <= marginOf(x, y, rules);
@@ -92,12 +91,12 @@ function measureLead(
 }
 
 /**
- * `pair` has the better design at the visitor's size first. Undefined if the two compare at no size. Where they serve
- * unequal shares, they compare only if one leads all the same.
+ * `pair` has the better design at the visitor's size first. Undefined if the two compare at no size. Where they have
+ * an imbalance, they compare only if one leads all the same.
  */
 export function findContest({ sizes, rules }: Facts, pair: readonly Design[]): Contest | undefined {
   const areComparable = (at: number): boolean =>
-    ![undefined, 'unequal'].includes(judgeCurves(pair, at, rules)?.kind);
+    ![undefined, 'unequal', 'bound'].includes(judgeCurves(pair, at, rules)?.kind);
   const shared = sizes.filter(areComparable);
   if (shared.length === 0) return undefined;
   const listWins = (design: Design, other: Design): number[] =>

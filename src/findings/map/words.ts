@@ -27,6 +27,7 @@ export const NO_LEAD_TITLES: Readonly<Record<NoLead, string>> = {
   tie: 'Tie',
   close: 'Too close to call',
   unequal: 'Unequal work served',
+  bound: 'Only a lower bound',
 };
 
 /** "31×", "12%", "39 points" or "0.4 s". */

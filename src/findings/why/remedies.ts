@@ -1,6 +1,8 @@
 /** Runs the trials that show what would improve the present result. */
 import { greatest, sort } from 'd3';
 import { meanOf } from '../../analysis/statistics/interval.ts';
+import { percentLeftOut, servesLess } from '../../analysis/statistics/leftOut.ts';
+import { compareMeans, mayLead } from '../../analysis/statistics/outcomes.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { undoChanges } from '../../document/changes.ts';
 import { isBetter, type Rules } from '../judge.ts';
@@ -16,7 +18,6 @@ import {
   type TrialRunner,
   type TrialSetup,
 } from './trials.ts';
-import { percentLeftOut, servesLess, serveUnequally } from '../../analysis/statistics/leftOut.ts';
 
 const MAX_OFFERED = 2;
 const DURATION = 'world.seconds';
@@ -56,16 +57,17 @@ const finishedShare = (trial: Trial): number => countFinished(trial) / trial.out
 const scoreOf = (trial: Trial, { better }: Rules): number =>
   (better === 'more' ? 1 : -1) * meanOf(listResults(trial));
 
+const gapOf = (a: Trial, b: Trial): number => meanOf(listResults(a)) - meanOf(listResults(b));
+
 /** Whether a trial serves enough of the work that the present leaves out to be a remedy, whatever its mean. */
 const servesMore = (trial: Trial, now: Trial): boolean =>
   isComplete(trial) && percentLeftOut(now) - percentLeftOut(trial) >= MIN_POINTS;
 
 /** Whether the visitor's changes have clearly made the result worse. */
 export function hasDoneHarm({ before, now, basis, isGapClear }: Ranking, rules: Rules): boolean {
-  if (basis === 'mean' && serveUnequally(now, before)) return servesLess(now, before);
-  if (!isGapClear || rules.isNeutral) return false;
-  if (basis === 'finished') return finishedShare(now) < finishedShare(before);
-  return scoreOf(now, rules) < scoreOf(before, rules);
+  const counts = isGapClear && !rules.isNeutral;
+  if (basis === 'finished') return counts && finishedShare(now) < finishedShare(before);
+  return compareMeans(now, before, counts ? gapOf(now, before) : 0, rules.better) < 0;
 }
 
 /** The change whose undoing clearly helps most. Its trial is among those that have ranked the changes. */
@@ -78,7 +80,7 @@ export function findUndoing(
       ? finishedShare(trial) > finishedShare(now)
       : !rules.isNeutral &&
         isComplete(trial) &&
-        !servesLess(trial, now) &&
+        mayLead(trial, now, rules.better) &&
         scoreOf(trial, rules) > scoreOf(now, rules);
   const best = changes.find(
     ({ added, undone }) => undone && (servesMore(undone, now) || (added !== undefined && helps(undone))),
@@ -128,8 +130,7 @@ interface RemedyTester {
 /** Positive if the first remedy is the better one. */
 const compareRemedies = (a: Remedy, b: Remedy, rules: Rules): number =>
   finishedShare(a.trial) - finishedShare(b.trial) ||
-  Number(servesLess(b.trial, a.trial)) - Number(servesLess(a.trial, b.trial)) ||
-  scoreOf(a.trial, rules) - scoreOf(b.trial, rules);
+  compareMeans(a.trial, b.trial, gapOf(a.trial, b.trial), rules.better);
 
 /** The best first. */
 export const rankRemedies = (remedies: readonly Remedy[], rules: Rules): Remedy[] =>

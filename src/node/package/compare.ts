@@ -21,12 +21,8 @@ import { rejectMixedShares, typedValues } from './typedValues.ts';
 import { type StudyOptions, studyWithLabels } from './study.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
-import {
-  describeLeftOut,
-  type Served,
-  servesLess,
-  type Unserved,
-} from '../../analysis/statistics/leftOut.ts';
+import { describeLeftOut, type Served, type Unserved } from '../../analysis/statistics/leftOut.ts';
+import { mayLead } from '../../analysis/statistics/outcomes.ts';
 import { leftOutOfRows } from '../../analysis/studies/leftOut.ts';
 
 export interface CompareOptions
@@ -202,7 +198,7 @@ export function describeFailures(
 /** Whether the design with the better mean serves clearly less. */
 function leadsByFailing([first, second]: readonly Mean[], better: 'more' | 'less'): boolean {
   const isFirstAhead = better === 'more' ? first.mean > second.mean : first.mean < second.mean;
-  return isFirstAhead ? servesLess(first, second) : servesLess(second, first);
+  return isFirstAhead ? !mayLead(first, second, better) : !mayLead(second, first, better);
 }
 
 /** Each design's rows with every mechanism on. `partsStudy` names them "first MASK" and "second MASK", with a bit for each. */

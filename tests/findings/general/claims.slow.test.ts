@@ -1,7 +1,7 @@
 /** Reads each template's claim back from its words, and checks it against the random curves that gave it. */
 import { mean, randomLcg, randomNormal, range } from 'd3';
 import { expect, it } from 'vitest';
-import { compareOutcomes } from '../../../src/analysis/statistics/relation.ts';
+import { compareOutcomes } from '../../../src/analysis/statistics/outcomes.ts';
 import { isBetter } from '../../../src/findings/judge.ts';
 import { headlineOf, lineOf, type Measure, messages, success, throughput, time } from './lines.ts';
 
@@ -119,7 +119,9 @@ const CLAIMS: [string, (one: Case, ...words: string[]) => boolean][] = [
   [
     'tie at every size',
     ({ lines, measure }) =>
-      lines.A.every((seeds, i) => compareOutcomes(seeds, lines.B[i], measure) === 'tied'),
+      lines.A.every(
+        (seeds, i) => compareOutcomes({ outcomes: seeds }, { outcomes: lines.B[i] }, measure) === 'tied',
+      ),
   ],
   [
     'stay within',

@@ -2,7 +2,8 @@
 import type { Value } from '../../../engine/contract/params.ts';
 import type { Point } from '../point.ts';
 import { isLead, relateEstimates, relateSeeds } from '../../statistics/relation.ts';
-import { fallsShort, servesLess } from '../../statistics/leftOut.ts';
+import { fallsShort } from '../../statistics/leftOut.ts';
+import { mayLead } from '../../statistics/outcomes.ts';
 
 /** A change between neighbouring axis values: a new best design, or a jump in one design's metric. */
 export interface Border {
@@ -64,7 +65,8 @@ function winnerOf(points: readonly Point[], better: 'more' | 'less'): string | u
   return points.find((one) =>
     points.every(
       (other) =>
-        other === one || (!servesLess(one, other) && relateSeeds(one.outcomes, other.outcomes, 0) === wanted),
+        other === one ||
+        (mayLead(one, other, better) && relateSeeds(one.outcomes, other.outcomes, 0) === wanted),
     ),
   )?.side;
 }

@@ -11,6 +11,7 @@ const NO_LEADS: Record<NoLead, string> = {
   tie: 'it is a tie',
   close: 'it is too close to call',
   unequal: 'the designs serve unequal shares of the work',
+  bound: 'a result is only a lower bound',
 };
 
 /** "From 8 GB to 16 GB, the winner is Microservices. At 20 GB, it is a tie." */

@@ -7,12 +7,8 @@ import type { Remedies } from '../../../../findings/why/remedies.ts';
 import { countFinished, isComplete, type Trial, type TrialSetup } from '../../../../findings/why/trials.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
 import { formatMean } from '../../scaling/draw/curveMarks.ts';
-import {
-  needsLeftOut,
-  noteLeftOut,
-  servesLess,
-  wordLeftOut,
-} from '../../../../analysis/statistics/leftOut.ts';
+import { needsLeftOut, noteLeftOut, wordLeftOut } from '../../../../analysis/statistics/leftOut.ts';
+import { compareMeans } from '../../../../analysis/statistics/outcomes.ts';
 
 type Basis = Ranking['basis'];
 export type Measured = Pick<TrialSetup, 'measure' | 'rules' | 'moment' | 'isRunLength'>;
@@ -122,12 +118,12 @@ function chooseTone(row: TrialRow, setup: Measured): RowReading['tone'] {
   if (role === 'remedy') return 'better';
   const [own, other] = [trial, reference].map((one) => amountOf(one, basis));
   if (!trial || own === undefined || other === undefined) return undefined;
-  if (basis === 'mean' && servesLess(trial, reference)) return 'worse';
-  if (basis === 'mean' && servesLess(reference, trial)) return 'better';
-  if (formatTrial(trial, basis, setup) === formatTrial(reference, basis, setup)) return undefined;
-  if (basis === 'mean' && rules.isNeutral) return undefined;
-  const isMoreBetter = basis === 'finished' || rules.better === 'more';
-  return own > other === isMoreBetter ? 'better' : 'worse';
+  const looksAlike = formatTrial(trial, basis, setup) === formatTrial(reference, basis, setup);
+  const gap = looksAlike ? 0 : own - other;
+  const gain =
+    basis === 'mean' ? compareMeans(trial, reference, rules.isNeutral ? 0 : gap, rules.better) : gap;
+  if (gain === 0) return undefined;
+  return gain > 0 ? 'better' : 'worse';
 }
 
 /** Says so if the row's change has no clear effect. `subject` names that change in the detail. */
