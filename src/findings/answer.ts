@@ -117,7 +117,7 @@ export interface AnswerCurve {
   setting?: number;
   /** The value on the x-axis that the headline names. */
   named?: number;
-  /** The headline finds no clear trend, so the lines' intervals are drawn. */
+  /** The lines' intervals are drawn: on a slide, and where the headline finds no clear trend. */
   showsNoise?: boolean;
   better?: 'more' | 'less';
   /** How the lines were obtained, such as "Mean of 6 simulations". */

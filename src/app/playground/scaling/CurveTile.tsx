@@ -1,9 +1,10 @@
-import type { ReactNode } from 'react';
-import type { AnswerCurve, CurveDot } from '../../../findings/answer.ts';
+import { type ReactNode, use } from 'react';
+import type { AnswerCurve, CurveDot, CurveLine } from '../../../findings/answer.ts';
 import { comparedPicture } from '../../../document/presentation.ts';
 import { Chart, type ChartProps } from '../../views/charts/Chart.tsx';
 import { usePlayground } from '../context.ts';
 import { useScores } from '../headline/useScores.ts';
+import { SlideReportContext } from '../slideParts.ts';
 import { curveChart } from './draw/curveChart.ts';
 import { withoutRuns } from './draw/curveMarks.ts';
 import { useIsDragging } from './useAxisScrub.ts';
@@ -44,15 +45,26 @@ function useIsInHeader(measure: string): (dot: CurveDot) => boolean {
     hasHeaders && colour !== 'muted' && !hiddenRuns.includes(colour.run) && !runs[colour.run]?.lack;
 }
 
+const hasSpread = ({ undrawn }: CurveLine): boolean =>
+  undrawn?.low.some((low, i) => low < undrawn.high[i]) ?? false;
+
+/** A slide travels without the page's tooltips and table, so its simulated lines show their intervals. */
+function forSlide(curve: AnswerCurve): AnswerCurve {
+  if (!curve.lines.some(hasSpread)) return curve;
+  const basis = [curve.basis, 'Shaded: 95% confidence interval'].filter(Boolean).join('. ');
+  return { ...curve, basis, showsNoise: true };
+}
+
 /** An answer's curve, whatever its source. */
 export function CurveTile({
-  curve,
+  curve: given,
   field,
   isOutdated = false,
   isBending,
   isSecond,
   ...handling
 }: CurveTileProps): ReactNode {
+  const curve = use(SlideReportContext) ? forSlide(given) : given;
   const { x, y, basis, isStale = false } = curve;
   usePending(isStale);
   const isInHeader = useIsInHeader(y.label);

@@ -1,4 +1,5 @@
 /** Builds the chart of every scaling curve: its lines, then its layers, then the dots of the runs on screen. */
+import { range } from 'd3';
 import type { AnswerCurve, CurveDot, CurveLayer, LayerPoint } from '../../../../findings/answer.ts';
 import { needsNames } from '../../../views/charts/draw/layout.ts';
 import type { ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
@@ -70,10 +71,26 @@ function noteOf(layer: Layer): string | undefined {
   return layer.kind === 'forecast' ? layer.note : undefined;
 }
 
+/** A line with its intervals as a band, which bridges the points that have none. */
+function withBand(line: ChartSeries): ChartSeries {
+  const { x, undrawn } = line;
+  if (!undrawn) return line;
+  const known = range(x.length).filter((i) => Number.isFinite(undrawn.high[i] - undrawn.low[i]));
+  if (known.length === x.length) return { ...line, ...undrawn };
+  const pick = (values: ArrayLike<number>): number[] => known.map((i) => values[i]);
+  return {
+    ...line,
+    undrawn: undefined,
+    intervalX: pick(x),
+    low: pick(undrawn.low),
+    high: pick(undrawn.high),
+  };
+}
+
 /** A line has the same index among the chart's series as among the curve's lines. */
 export function curveChart(curve: StyledCurve): ChartSpec {
   const { x, y, dots, layers, setting, named, better } = curve;
-  const lines = curve.showsNoise ? curve.lines.map((line) => ({ ...line, ...line.undrawn })) : curve.lines;
+  const lines = curve.showsNoise ? curve.lines.map(withBand) : curve.lines;
   const series = [...lines, ...layers.flatMap(layerSeries), ...dots.map((dot) => dotSeries(dot, lines))];
   const gaps = layers.flatMap((layer) => (layer.kind === 'unfinished' ? layer.sizes : []));
   return {
