@@ -119,6 +119,9 @@ export function hasOpenQuestions({ environment }: Scenario): boolean {
   return workflow !== undefined && listOpenQuestions(workflow).length > 0;
 }
 
+export const hasContextWindow = ({ environment }: Scenario): boolean =>
+  environment.id === 'workflow' && Boolean(environment.contextTokens);
+
 /** Whether the scenario is a workflow whose runs are right or wrong. */
 export const isRatedWorkflow = ({ environment }: Scenario): boolean =>
   workflowFactsOf(environment)?.hasAccuracy ?? false;

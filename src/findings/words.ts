@@ -46,8 +46,10 @@ const shareOneCurve = ({ catalog, document, axis, variants, gaps }: ScalingSetup
 /** An example reads a line from end to end, so it would overlook the sizes at which a change makes runs fail. */
 const breaksDown = (setup: ScalingSetup, curves: readonly SimulatedCurve[]): boolean =>
   curves.some(
-    ({ points, samples }) =>
-      points.length < setup.axis.values.length || samples.some(({ violated }) => violated),
+    ({ points, samples, variant }) =>
+      points.length < setup.axis.values.length ||
+      samples.some(({ violated }) => violated) ||
+      variant.plan.sizeLimit,
   ) && hasOutsideChanges(setup);
 
 /** An example's sentence about three or more designs need not mention the one that the user has selected. */

@@ -4,6 +4,7 @@ import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
 import { wordGeneral } from '../../src/findings/general/headline.ts';
 import { readFacts } from '../../src/findings/general/readFacts.ts';
+import { stateSettings } from '../../src/findings/headline.ts';
 import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { scenarioOf, to, workflowOf } from '../engine/modules/environments/workloads/workflow/helpers.ts';
@@ -45,3 +46,26 @@ it('plots the cost per success at every width, however many runs are wrong', asy
   expect(points.map(({ n }) => n)).toEqual([1, 2, 4, 8]);
   expect(failing).toEqual([]);
 });
+
+it.each([
+  [39, undefined, /^More copies make little difference/],
+  [40, undefined, /^At 40 copies, every run fails/],
+  [40, 1, /^At 40 copies, the success is 0%/],
+])(
+  'says at width %i, with accuracy %s, from which width the writer overflows',
+  async (width, accuracy, opening) => {
+    const workflow = workflowOf({
+      Worker: { copies: 'width', accuracy, output: 5000, seconds: 2, next: to('Writer') },
+      Writer: { input: { base: 1000, per: { 'Worker.output': 1 } }, output: 300, seconds: 1 },
+    });
+    const document: PlaygroundDocument = {
+      scenario: scenarioOf(workflow, width, { contextTokens: 200_000 }),
+      commands: [],
+      pinned: [],
+      view: { scaling: { seeds: 2 } },
+    };
+    const headline = await stateSettings(runnerFor(document), document, 100);
+    expect(headline?.text).toMatch(opening);
+    expect(headline?.text).toContain('From width 40 on, Writer overflows the context window.');
+  },
+);

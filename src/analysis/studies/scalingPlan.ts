@@ -171,6 +171,7 @@ export function planScaling(scenario: Scenario): ScalingPlan {
     roundedSizes: listRoundedSizes(scenario),
     sizeForm: firstDeclared('sizeForm'),
     turningSizes: firstDeclared('turningSizes'),
+    sizeLimit: firstDeclared('sizeLimit'),
     sizeless: firstDeclared('sizeless'),
     work: describeWork(scenario, firstDeclared('work')),
     thresholds: Object.fromEntries(thresholds),

@@ -2,6 +2,7 @@
  * The data from which the page draws a workflow's current run. A node makes one or more calls side by side,
  * which are its copies. The provider is the model service that they all call.
  */
+import { formatNumber } from './format.ts';
 import type { Meeting } from './workflow.ts';
 
 /** 'rejected' and 'retryWait' are the waits after a 429 and after a failed attempt. */
@@ -59,6 +60,8 @@ export interface PicturedNode {
   isInstant?: boolean;
   /** What becomes of the results of the paths that meet at it. "open" is still to be asked. */
   meeting?: Meeting | 'open';
+  /** Present if its call failed the latest run by needing more tokens than the context window holds. */
+  overflow?: { tokens: number; window: number };
   /** Some of its numbers are neither measured nor given by the user. */
   isAssumed: boolean;
 }
@@ -104,6 +107,9 @@ export interface WorkflowPicture {
   /** The workflow as JSON. The layout is computed again when it changes. */
   source: string;
 }
+
+export const describeOverflow = (tokens: number, window: number): string =>
+  `needs ${formatNumber(Math.ceil(tokens))} tokens, but the context window holds ${formatNumber(window)}`;
 
 /** A node's name with its number of copies, which takes the place of a closing "×N". */
 export const countCopies = (name: string, copies: number): string =>

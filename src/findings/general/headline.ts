@@ -20,6 +20,7 @@ import {
   wordIgnoredLies,
   wordLack,
   wordOtherSizes,
+  wordSizeLimit,
   wordSpared,
   wordUnranked,
   wordViolation,
@@ -159,8 +160,11 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
     wordFailures(facts, [...new Set([...compared, ...failing])]),
   ]);
   const failure = failures.length > 0 ? join(failures) : undefined;
+  const sizeLimit = wordSizeLimit(facts);
   if (compared.length === 0) {
-    const sentences = failure ? [failure, wordOtherSizes(facts)] : [say`Too few points for a curve.`];
+    const sentences = failure
+      ? [failure, sizeLimit ?? wordOtherSizes(facts)]
+      : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
   }
   const idleAxis = wordIdleAxis(facts, compared);
@@ -173,7 +177,8 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
     idleAxis,
     isStated && wordContest(facts, contest, idleAxis !== undefined),
   ]);
-  const warning = wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
+  const warning =
+    sizeLimit ?? wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);
   // The sentence on added faults is long, and with a contest it already fills the headline.
   const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);

@@ -121,6 +121,17 @@ function escapesLies({ catalog, variants }: ScalingSetup, variant: PlannedVarian
   return ignores(variant) && !variants.every(ignores);
 }
 
+function readSizeLimit(
+  { axis }: ScalingSetup,
+  { plan, scenario }: PlannedVariant,
+  at: number,
+): Design['sizeLimit'] {
+  if (!plan.sizeLimit) return undefined;
+  const { text, works } = plan.sizeLimit;
+  const agents = axis.path === 'agents' ? at : scenario.agents;
+  return { text, isExceeded: works.length === 0 || agents < works[0] || agents > works[1] };
+}
+
 function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Design {
   const { variant, samples } = curve;
   const { choice } = variant;
@@ -132,6 +143,7 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
     ...lineOf(setup, curve),
     ...readName(curve),
     lacks: readLacks(setup, curve),
+    sizeLimit: readSizeLimit(setup, variant, at),
     violations: { sizes: violated, isPartial: sample?.violated !== sample?.outcomes.length },
     cost: cost && withCosts(curve, cost.id).find(({ n }) => n === at)?.cost,
     ignoresLies: escapesLies(setup, variant),

@@ -41,6 +41,15 @@ export function wordViolation(facts: Facts): Wording | undefined {
   return say`${where}, ${event}${wordAffected(facts, affected)}${isPartial && ' in some runs'}.`;
 }
 
+/** The sizes at which a declared limit makes runs fail. Of several limits, one that is exceeded now comes first. */
+export function wordSizeLimit(facts: Facts): Wording | undefined {
+  const limits = facts.designs.flatMap(({ sizeLimit }) => sizeLimit ?? []);
+  const limit = limits.find(({ isExceeded }) => isExceeded) ?? limits.at(0);
+  if (!limit) return undefined;
+  const affected = facts.designs.filter(({ sizeLimit }) => sizeLimit?.text === limit.text);
+  return say`${limit.text}${wordAffected(facts, affected)}.`;
+}
+
 /** The designs that are out of the contest, because the liars cannot act on them. */
 export function wordIgnoredLies(facts: Facts): Wording | undefined {
   const exempt = facts.designs.filter(({ ignoresLies }) => ignoresLies);

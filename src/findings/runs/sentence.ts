@@ -14,7 +14,7 @@ import { formatReading, formatTime } from '../../document/format.ts';
 import { countedNoun } from './chartMetric.ts';
 import { changeTimes } from './lines.ts';
 import { listAddedFaults, nameSharedFaults } from '../../document/addedFaults.ts';
-import { hasAssumedKinds, isRatedWorkflow } from '../../document/customWorkflow.ts';
+import { hasAssumedKinds, hasContextWindow, isRatedWorkflow } from '../../document/customWorkflow.ts';
 import { runsOf } from '../../document/designs.ts';
 import { changesBeyondControls } from '../../document/differences.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
@@ -73,6 +73,7 @@ function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
   return (
     document.view.scaling?.measure !== original.view.scaling?.measure ||
     isRatedWorkflow(document.scenario) ||
+    runsOf(document).some(({ scenario }) => hasContextWindow(scenario)) ||
     !networks.includes(document.scenario.network.id) ||
     listAddedFaults(catalog, document, document).length > 0
   );

@@ -21,6 +21,8 @@ it.each([
   ['rewrite', 'example=llm-relay'],
   ['subagent', 'example=subagent-cost'],
   ['context window', 'example=subagent-cost'],
+  ['context window', 'parameter=contextTokens'],
+  ['overflow', 'parameter=contextTokens'],
   ['compaction', 'example=subagent-cost'],
   ['prompt cache', 'example=subagent-cost'],
   ['step accuracy', 'example=sequential-task'],

@@ -8,12 +8,13 @@ import {
   type CopyState,
   copyStyles,
   countCopies,
+  describeOverflow,
   type PicturedCopy,
   type PicturedNode,
 } from '../../../../../engine/contract/workflowPicture.ts';
 import { formatQuantity } from '../../../../common/format.ts';
 import { writeWithin } from '../../../drawing/draw/labels.ts';
-import type { Palette } from '../../../drawing/draw/palette.ts';
+import { ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../drawing/draw/shapes.ts';
 import { clamp, FONT_SIZE, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
 import { drawFittedText, type ScenePainter } from '../scenePainter.ts';
@@ -185,7 +186,8 @@ function drawMeanTimes(
 /** Whether a node is a single plain call in a nearly square box, with free room above it for its name. */
 export function fitsDisc(node: PicturedNode, box: Rect, boxes: readonly Rect[], top: number): boolean {
   const header = { ...box, y: box.y - HEADER_HEIGHT, height: HEADER_HEIGHT - 1 };
-  const isPlain = node.copies.length === 1 && !node.isAssumed && !node.isInstant && !node.model;
+  const isPlain =
+    node.copies.length === 1 && !node.isAssumed && !node.isInstant && !node.model && !node.overflow;
   const hasRoom = header.y >= top && !boxes.some((other) => overlaps(header, other));
   return (
     isPlain &&
@@ -242,7 +244,7 @@ function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box:
 
 /**
  * A node whose numbers are assumed, not measured, has a dashed outline, and a note unless that names its model. One that takes no time has no bars.
- * Returns the cells of its copies.
+ * An overflow takes over both the outline and the note. Returns the cells of its copies.
  */
 export function drawNode(
   surface: Surface,
@@ -252,26 +254,27 @@ export function drawNode(
   box: Rect,
   waitsAs: CopyState = 'queued',
 ): Rect[] {
-  const { isAssumed, isInstant } = node;
+  const { isAssumed, isInstant, overflow } = node;
   // Among parallel copies, the critical path runs through one.
   const isCritical = node.isCritical && node.copies.length === 1;
+  const stress = overflow ? palette.series[ORANGE] : isCritical && palette.ink;
   const outline = node.copies.length > 1 && !isAssumed ? palette.grid : palette.soft;
   surface.path(
     {
       fill: palette.paper,
-      stroke: isCritical ? palette.ink : outline,
-      width: isCritical ? CRITICAL_WIDTH : 1,
-      dash: isAssumed && !isCritical ? [4, 3] : undefined,
+      stroke: stress || outline,
+      width: stress ? CRITICAL_WIDTH : 1,
+      dash: isAssumed && !stress ? [4, 3] : undefined,
     },
     (path) => roundedRect(path, box, 7),
   );
   const headerHeight = drawHeader(surface, palette, node, box);
   const centre = box.x + box.width / 2;
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
-  const note = node.model ?? (isAssumed ? 'Assumed' : undefined);
+  const note = overflow ? 'Overflows' : (node.model ?? (isAssumed && 'Assumed'));
   const noteHeight = note && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
-  const noteStyle = { fill: palette.soft, anchor: 'middle' } as const;
+  const noteStyle = { fill: overflow ? palette.ink : palette.soft, anchor: 'middle' } as const;
   if (note && noteHeight > 0)
     writeWithin(surface, room, note, centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
   const inner = {
@@ -289,7 +292,7 @@ export function drawNode(
 
 /** A heading followed by details. */
 export function describeNode(node: PicturedNode): string[] {
-  const { name, copies, model, visits, isCritical, isAssumed, isInstant } = node;
+  const { name, copies, model, visits, isCritical, isAssumed, isInstant, overflow } = node;
   const states = rollups(
     copies,
     ({ length }) => length,
@@ -301,6 +304,7 @@ export function describeNode(node: PicturedNode): string[] {
     ...(node.meanSeconds ?? [])
       .slice(-1)
       .map((seconds) => `The slowest copy averages ${formatSeconds(seconds)}`),
+    ...(overflow ? [`It ${describeOverflow(overflow.tokens, overflow.window)}`] : []),
     ...(model ? [`${model} model`] : []),
     ...(node.meeting ? [`Where its paths meet: ${captionOfJunction(node).meaning}`] : []),
     ...(isInstant ? ['Stands for no work'] : []),

@@ -17,7 +17,14 @@ const ROUNDING_TOLERANCE = 1e-9;
  * what they would take alone. NaN if they made no call.
  */
 function slowdownAt(plan: Plan, values: Values, width: number): number {
-  const unlimited = { ...values, width, concurrency: 0, tokensPerMinute: 0, requestsPerMinute: 0 };
+  const unlimited = {
+    ...values,
+    width,
+    concurrency: 0,
+    tokensPerMinute: 0,
+    requestsPerMinute: 0,
+    contextTokens: 0,
+  };
   const seed = 1;
   let [sharedSeconds, aloneSeconds] = [0, 0];
   for (let serial = 0; serial < SAMPLED_RUNS; serial++) {

@@ -91,10 +91,13 @@ function nodeSeconds(node: PlannedNode, settings: Settings): number {
 }
 
 /** The mean time of one call. It is known if the call cannot fail, and its formula depends only on the width. */
-function callSeconds({ seconds: formula, written }: PlannedNode, { width, failureRate }: Settings): number {
+function callSeconds(
+  { seconds: formula, written }: PlannedNode,
+  { width, failureRate, contextTokens }: Settings,
+): number {
   const dependsOnTokens = formula.terms.some((term) => term.of !== 'width' && term.of !== 'one');
   const hasRecordedNoise = formula.noise.length > 0;
-  const canFail = (written.failure?.p ?? failureRate) > 0;
+  const canFail = (written.failure?.p ?? failureRate) > 0 || contextTokens > 0;
   if (dependsOnTokens || hasRecordedNoise || canFail) return Number.NaN;
   return Math.max(0, evaluateLaw(formula, { width, input: 0, output: 0, outputs: [], recordedRun: 0 }));
 }

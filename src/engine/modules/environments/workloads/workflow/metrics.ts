@@ -139,7 +139,7 @@ export const metrics: readonly Metric<WorkflowState>[] = [
     {
       id: 'failed',
       label: 'Failed runs',
-      help: 'Share of runs that end as failed, or in which a call ran out of attempts or of retries after a 429.',
+      help: 'Share of runs that end as failed, or in which a call overflowed its context or ran out of attempts or retries.',
     },
     ({ failed }) => failed,
   ),

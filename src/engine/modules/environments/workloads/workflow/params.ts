@@ -15,6 +15,8 @@ import { withOneAgent } from './alone.ts';
 import { patterns } from '../../../../contract/workflowPatterns.ts';
 import { type Plan, planWorkflow } from './plan.ts';
 
+export const MAX_WIDTH = 256;
+
 const whenRejecting = { key: 'whenFull', is: ['reject'] };
 const whenCustom = { key: 'server', is: ['custom'] };
 const perToken = { min: 0, max: 10_000, step: 0.001, unit: 'ms', when: whenCustom };
@@ -136,6 +138,17 @@ export const params = {
     min: 0,
     max: 12,
     when: whenRejecting,
+  }),
+  contextTokens: integer({
+    label: 'Context window',
+    help: 'The most tokens that one model call may read and write together. A larger call fails its run.',
+    words: 'overflow, context length, context limit, prompt too long, max tokens',
+    default: 0,
+    min: 0,
+    max: 10_000_000,
+    step: 1000,
+    unit: 'tokens',
+    zeroLabel: 'No limit',
   }),
   server: choice({
     label: 'Server',

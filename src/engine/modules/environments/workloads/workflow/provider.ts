@@ -7,9 +7,9 @@
 import type { Chance } from '../../../../contract/chance.ts';
 import { createTimeQueue, dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
 import type { Settings } from './params.ts';
-import type { Plan } from './plan.ts';
+import type { Plan, PlannedNode } from './plan.ts';
 import { divideWork, Server, serverOf } from './server.ts';
-import type { Unrolled } from './unroll.ts';
+import type { Call, Unrolled } from './unroll.ts';
 
 /** An event's key is its call × `EVENT_KINDS` + its kind. */
 const REQUEST = 0;
@@ -45,8 +45,15 @@ export interface Execution {
   blockers: number[];
   /** The visit that ended the run. */
   lastVisit: number;
-  failure: { call: number; cause: 'attempts' | 'rejections' } | null;
+  failure: { call: number; cause: FailureCause } | null;
 }
+
+/** A call has used up its attempts, or its retries after a 429, or does not fit the context window. */
+type FailureCause = 'attempts' | 'rejections' | 'overflow';
+
+/** The tokens that a call needs in the context window. A tool has no context. */
+export const countContext = ({ written }: PlannedNode, { input, output }: Call): number =>
+  written.tool ? 0 : input + output;
 
 /** A token bucket. With `perMinute` 0 there is no limit. */
 export interface Bucket {
@@ -180,6 +187,13 @@ class Provider {
     return !this.plan.nodes[visits[calls[call].visit].node].written.tool;
   }
 
+  private overflows(call: number): boolean {
+    const { visits, calls } = this.run;
+    const { contextTokens } = this.settings;
+    const node = this.plan.nodes[visits[calls[call].visit].node];
+    return contextTokens > 0 && countContext(node, calls[call]) > contextTokens;
+  }
+
   private willFail(call: number): boolean {
     return this.failedAttempts[call] < this.run.calls[call].failures.length;
   }
@@ -219,7 +233,9 @@ class Provider {
     const { whenFull, maxRetries, backoffSeconds } = this.settings;
     const isAdmitted =
       this.queueHead === this.queue.length && this.hasSlot() && this.secondsToRefill(call) === 0;
-    if (isAdmitted || !this.isLimited(call)) this.start(call);
+    // A retry would send the same tokens, so a call that does not fit fails at once.
+    if (this.overflows(call)) this.fail(call, 'overflow');
+    else if (isAdmitted || !this.isLimited(call)) this.start(call);
     else if (whenFull === 'queue') {
       const span: Span = { call, kind: 'queued', from: this.now, to: Infinity };
       this.queue.push(span);
@@ -300,7 +316,7 @@ class Provider {
     else this.wait(call, 'retryWait', waitSeconds);
   }
 
-  private fail(call: number, cause: 'attempts' | 'rejections'): void {
+  private fail(call: number, cause: FailureCause): void {
     this.result.failure = { call, cause };
     this.result.seconds = this.now;
     this.result.lastVisit = this.run.calls[call].visit;

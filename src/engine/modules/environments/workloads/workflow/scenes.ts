@@ -48,6 +48,13 @@ export function scenes(state: WorkflowState, host: Host, values: Values): Scene[
   // With rates, they show what it has caught and redone.
   const finishTimes = provider || state.outcomes ? null : state.finishTimes;
   const nodes = describeNodes(plan, moment, { ...values, width }, finishTimes);
+  // The mark stays while the next run plays, which would otherwise hide it most of the time.
+  if (state.ended?.run.failure?.cause === 'overflow') {
+    const { run } = state.ended;
+    const { call } = state.ended.run.failure;
+    const { input, output } = run.calls[call];
+    nodes[nodeOfCall(run, call) - 1].overflow = { tokens: input + output, window: values.contextTokens };
+  }
   const { serial } = previous ?? state;
   const ending = ` ${describeEnding(moment.run)}`;
   // One run's total time would seem to contradict the means.

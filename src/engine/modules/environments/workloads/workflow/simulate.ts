@@ -22,14 +22,24 @@ export interface Run extends Unrolled, Execution {
   tasks?: TaskCounts;
 }
 
-/** The result depends on nothing but the arguments. Throws a RangeError if the run could be too large. */
-export function simulateRun(plan: Plan, settings: Settings, seed: number, serial: number): Run {
+/** The branches and calls of a run, before they are timed. Throws a RangeError if the run could be too large. */
+export function drawCalls(
+  plan: Plan,
+  settings: Settings,
+  seed: number,
+  serial: number,
+): Unrolled & { chance: Chance; results?: Results } {
   checkSize(plan, settings.width);
   const chance = new Chance(seed, `workflow ${serial}`, STREAMS);
   const hasRates = plan.nodes.some(({ written }) => hasRate(written));
   const results = hasRates ? new Results(plan, settings, seed, serial) : undefined;
-  // First the branches and calls of the run are drawn. Then they are timed under the provider's limits.
   const { visits, calls } = unroll(plan, settings, chance, results);
+  return { visits, calls, chance, results };
+}
+
+/** Times a run's calls under the provider's limits. The result depends on nothing but the arguments. */
+export function simulateRun(plan: Plan, settings: Settings, seed: number, serial: number): Run {
+  const { visits, calls, chance, results } = drawCalls(plan, settings, seed, serial);
   const execution = execute(plan, { visits, calls }, settings, chance.at(BACKOFF_STREAM));
   let tokens = 0;
   let cost = 0;
