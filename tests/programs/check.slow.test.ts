@@ -114,6 +114,7 @@ describe('Check', () => {
     expect(runFor(scenario, 100, commands).verdict).toEqual({
       state: 'violated',
       text: `Agreement: ${found.text}`,
+      violation: { invariant: 'Agreement', text: found.text },
       time: view.time,
     });
   });

@@ -1,4 +1,5 @@
 /** Finds agents by the names that the user types, and converts between lists of names and lists of indices. */
+import { hasDefaultForm } from '../../engine/contract/agentNames.ts';
 import type { RunData } from './runData.ts';
 
 export const listAgentNames = (data: RunData): readonly string[] =>
@@ -7,7 +8,6 @@ export const listAgentNames = (data: RunData): readonly string[] =>
 const WORD_SEPARATORS = [' ', '-', '_', '.'];
 
 const isNumber = (text: string): boolean => /^\d+$/.test(text);
-const isDefaultName = (name: string): boolean => /^Agent \d+$/.test(name);
 const hasOnlyNumbers = (list: string): boolean => /^[\d\s,]*$/.test(list);
 
 /** Without case, accents and extra spaces. */
@@ -37,7 +37,7 @@ export function searchAgents(names: readonly string[], query: string, limit: num
   if (wanted.length < 2) return found;
   for (let agent = 0; agent < names.length && found.length < limit; agent++) {
     // Default names are skipped, because "Agent" would match them all.
-    if (agent === exact || isDefaultName(names[agent])) continue;
+    if (agent === exact || hasDefaultForm(names[agent])) continue;
     const name = simplify(names[agent]);
     const startsWord =
       name.startsWith(wanted) || WORD_SEPARATORS.some((separator) => name.includes(separator + wanted));

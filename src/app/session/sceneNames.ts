@@ -15,9 +15,9 @@ function renameRow(text: string, agent: number | undefined, names: readonly stri
 /** A scene (one panel of the Environment view) whose headings, rows and lanes call agents by their names. */
 export function sceneWithAgentNames(scene: Scene, names: readonly string[]): Scene {
   const rename = (text: string): string => withAgentNames(text, names);
-  const byLabel = <T extends { label: string; agent?: number }>(row: T): T => ({
+  const byLabel = <T extends { label?: string; agent?: number }>(row: T): T => ({
     ...row,
-    label: renameRow(row.label, row.agent, names),
+    label: row.label && renameRow(row.label, row.agent, names),
   });
   const byName = <T extends { name: string; agent?: number }>(row: T): T => ({
     ...row,

@@ -1,3 +1,9 @@
+/**
+ * Whether a name is only a number, as "Agent 7" is. The agents of a drawn graph have such names too, where the number
+ * need not be the index, and a graph stores nothing but the name.
+ */
+export const hasDefaultForm = (name: string): boolean => /^Agent \d+$/.test(name);
+
 /** Modules refer to agents by index, as in "agent 3". This substitutes their names. Apply it only once to a text. */
 export function withAgentNames(text: string, names: readonly string[] | null | undefined): string {
   if (!names) return text;

@@ -131,6 +131,12 @@ export interface MetricInfo {
   isSearchBound?: boolean;
 }
 
+/** A broken invariant, as a module gave it to `host.violate`. */
+export interface Violation {
+  invariant: string;
+  text: string;
+}
+
 /** An event marked on the timeline. */
 export interface Note {
   time: number;
@@ -141,6 +147,7 @@ export interface Note {
   tone: 'neutral' | 'good' | 'bad' | 'command';
   /** The name of a period that starts here and lasts until the next note of this kind. */
   period?: string;
+  violation?: Violation;
 }
 
 export interface Verdict {
@@ -148,4 +155,5 @@ export interface Verdict {
   /** One sentence that gives the reason. */
   text: string;
   time: number;
+  violation?: Violation;
 }

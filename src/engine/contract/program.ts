@@ -1,5 +1,5 @@
 /** A user's program takes the place of a protocol, learner or architecture: `{ "id": "custom", "source": "…" }`. */
-import type { Verdict } from './frame.ts';
+import type { Note, Verdict } from './frame.ts';
 import type { Host } from './host.ts';
 import type { Module } from './module.ts';
 import { text } from './params.ts';
@@ -80,9 +80,7 @@ export function containsProgram(value: unknown, depth = 0): boolean {
   return Object.values(value).some((inner) => containsProgram(inner, depth + 1));
 }
 
-/** The message of the error that stopped a program, or null if the run has another verdict. */
-export function programErrorIn(verdict: Verdict | null): string | null {
-  const prefix = `${PROGRAM_ERROR}: `;
-  if (verdict?.state !== 'violated' || !verdict.text.startsWith(prefix)) return null;
-  return verdict.text.slice(prefix.length);
+/** The message of the error that stopped a program, or null if the verdict or note is about something else. */
+export function programErrorIn(event: Verdict | Note | null): string | null {
+  return event?.violation?.invariant === PROGRAM_ERROR ? event.violation.text : null;
 }

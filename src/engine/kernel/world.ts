@@ -380,8 +380,9 @@ export class World implements WorldContext {
 
   violate(invariant: string, text: string): void {
     if (this.verdict !== null) return;
-    this.verdict = { state: 'violated', text: `${invariant}: ${text}`, time: this.now };
-    this.note('violation', `${invariant}: ${text}`, undefined, 'bad');
+    const event = { time: this.now, text: `${invariant}: ${text}`, violation: { invariant, text } };
+    this.verdict = { state: 'violated', ...event };
+    addNote(this.notes, { kind: 'violation', tone: 'bad', ...event });
   }
 
   /** Changes a live parameter named by its path ("protocol.fanout", "faults.0.rate"). */

@@ -132,11 +132,10 @@ function explainStop({ verdict, now }: World, { properties }: CheckPlan): Broken
     const text = `The run needs more than ${MAX_EVENTS} events and messages; expected fewer agents or longer timers.`;
     return [ERROR_PROPERTY, { time: now, text }];
   }
-  // The verdict for a broken safety property reads "Name of the property: what happened".
-  const [name] = verdict.text.split(': ', 1);
-  const id = name.toLowerCase().replace(' ', '-');
-  return properties.some((property) => property.id === id)
-    ? [id, { time: now, text: verdict.text.slice(name.length + 2) }]
+  const { violation } = verdict;
+  const broken = properties.find(({ id }) => id === violation?.invariant.toLowerCase().replace(' ', '-'));
+  return violation && broken
+    ? [broken.id, { time: now, text: violation.text }]
     : [ERROR_PROPERTY, { time: now, text: programErrorIn(verdict) ?? verdict.text }];
 }
 

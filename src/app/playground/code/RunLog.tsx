@@ -1,6 +1,6 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import type { Note } from '../../../engine/contract/frame.ts';
-import { type LogLine, PROGRAM_ERROR, type ProgramFamily } from '../../../engine/contract/program.ts';
+import { type LogLine, programErrorIn, type ProgramFamily } from '../../../engine/contract/program.ts';
 import { withAgentNames } from '../../session/agentNames.ts';
 import type { LiveSession } from '../../session/liveSession.ts';
 import { selectedAgent } from '../../views/drawing/draw/selection.ts';
@@ -52,9 +52,7 @@ async function readEntries(
   const events = listEvents(session);
   const causes = events.filter(({ kind }) => CAUSES.includes(kind));
   // The editor already shows a program's error.
-  const effects = events.filter(
-    ({ kind, text }) => !CAUSES.includes(kind) && !text.startsWith(PROGRAM_ERROR),
-  );
+  const effects = events.filter((note) => !CAUSES.includes(note.kind) && programErrorIn(note) === null);
   const losses = listsLosses ? listLostMessages(session) : [];
   // The sort is stable, so entries at the same time keep this order.
   return [...causes, ...losses, ...lines, ...effects].sort((a, b) => a.time - b.time);

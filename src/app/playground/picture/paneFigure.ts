@@ -194,7 +194,7 @@ export function describePaneFigure(
   const period = isCatchingUp ? '' : `${moment} ${runs}`.trim();
   const words = [
     figure.value === 1 && metric.unit === '' ? nameOne(name) : name,
-    isLogarithm && !name.includes('(log') && '(logarithm)',
+    isLogarithm && '(logarithm)',
     period,
     hasAssumedKinds(scenario) && '(assumed)',
     hasBefore && `(${before})`,

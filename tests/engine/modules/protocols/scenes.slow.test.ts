@@ -200,9 +200,9 @@ it('marks the commands that replicas have applied but whose clients still wait',
   });
   const completed = metricValues(world)['environment.answered'];
   const rows = matrices[1].rows.slice(0, 6);
-  const applied = Number(rows.at(-1)?.label.replace(/\D/g, ''));
+  const applied = Number(rows.at(-1)?.label?.replace(/\D/g, ''));
   expect(applied).toBeGreaterThan(completed);
-  expect(rows.filter(({ label }) => label.endsWith('pending'))).toHaveLength(applied - completed);
+  expect(rows.filter(({ label }) => label?.endsWith('pending'))).toHaveLength(applied - completed);
 });
 
 it('leaves the picture to the learner that a protocol serves', () => {

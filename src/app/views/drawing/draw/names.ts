@@ -1,5 +1,6 @@
 /** Shortens agent names so that similar ones stay distinct. */
 import { group } from 'd3';
+import { hasDefaultForm } from '../../../../engine/contract/agentNames.ts';
 import { capitalize } from '../../../common/format.ts';
 import type { Font } from './surface.ts';
 import { textWidth, truncate } from './text.ts';
@@ -17,7 +18,7 @@ export function shortName(name: string): string {
   const match = NUMBERED_NAME.exec(name);
   if (!match) return capitalize(Array.from(name).slice(0, 2).join(''));
   const [, firstLetter, number] = match;
-  if (name.startsWith('Agent ')) return number;
+  if (hasDefaultForm(name)) return number;
   const initial = firstLetter.toUpperCase();
   // "I5" and "O5" would read as 15 and 05.
   return (initial === 'I' || initial === 'O' ? '#' : initial) + number;

@@ -3,6 +3,7 @@
  * label on the left and may have a note on the right. A summary row, such as a total, is set apart and always shown.
  */
 import { extent, max, mean, nice } from 'd3';
+import { hasDefaultForm } from '../../../../engine/contract/agentNames.ts';
 import type { MatrixCell, MatrixRow, MatrixScene } from '../../../../engine/contract/scene.ts';
 import type { LegendItem } from '../../drawing/draw/legend.ts';
 import { BLUE, mix, type Palette } from '../../drawing/draw/palette.ts';
@@ -80,12 +81,11 @@ const hasColumnNames = ({ columns, hidesColumns }: MatrixScene): boolean =>
 const measureGroupGaps = ({ rows }: MatrixScene): number =>
   GROUP_GAP * rows.slice(1).filter(({ startsGroup }) => startsGroup).length;
 
-/** An environment does not know the names that other modules give to agents, such as "Student 3". */
 const nameRow = ({ data }: PanelContext, { label, agent }: MatrixRow): string =>
-  agent !== undefined && label === `Agent ${agent}` ? data.agentName(agent) : label;
+  label ?? (agent === undefined ? '' : data.agentName(agent));
 
 const isNumbered = (context: PanelContext, row: MatrixRow): boolean =>
-  row.note === undefined && nameRow(context, row) === `Agent ${row.agent}`;
+  row.note === undefined && row.agent !== undefined && hasDefaultForm(nameRow(context, row));
 
 /** The greatest height of a row. It is only a little more than the width of a cell, so that cells stay about square. */
 const limitRowHeight = ({ columns, isDense }: MatrixScene, width: number): number =>
@@ -246,11 +246,11 @@ const describeCell = (cell: MatrixCell | null): string =>
 const exportCell = (cell: MatrixCell | null): number | string =>
   cell?.value !== undefined && cell.text === undefined ? cell.value : describeCell(cell);
 
-function describeRow({ label, cells, note }: MatrixRow, columns: readonly string[]): string {
+function describeRow(name: string, { cells, note }: MatrixRow, columns: readonly string[]): string {
   const contents = cells.some((cell) => cell && !cell.style)
     ? cells.flatMap((cell, column) => (cell ? `${columns[column]} ${describeCell(cell)}` : [])).join('; ')
     : countStyles(cells.map((cell) => cell?.style));
-  return `${[label, contents, note].filter(Boolean).join('. ')}.`;
+  return `${[name, contents, note].filter(Boolean).join('. ')}.`;
 }
 
 function outlineTiles(surface: Surface, palette: Palette, tiles: readonly Rect[]): void {
@@ -299,7 +299,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
         markedTiles.push(tile);
         markLabels.add(cell.mark);
       }
-      const describe = (): string[] => [`${row.label}, ${name}`, describeCell(cell) || 'Empty'];
+      const describe = (): string[] => [`${nameRow(context, row)}, ${name}`, describeCell(cell) || 'Empty'];
       const editable = cell?.fields && { scene, row: scene.rows.indexOf(row), column };
       return { rect: tile, agent: row.agent ?? scene.columnAgents?.[column], describe, editable };
     }),
@@ -319,7 +319,7 @@ function drawMatrix(surface: Surface, rect: Rect, context: PanelContext, scene: 
   return {
     areas: [...rowAreas, ...columnAreas, ...areas],
     legend: scene.hidesLegend ? [] : [...painter.legend, ...legend, ...markLegend],
-    description: rows.map(({ row }) => describeRow(row, scene.columns)).join(' '),
+    description: rows.map(({ row }) => describeRow(nameRow(context, row), row, scene.columns)).join(' '),
     note:
       rows.length < scene.rows.length
         ? `Showing ${rows.length} of ${formatCount(scene.rows.length, 'row')}.`
@@ -360,6 +360,6 @@ export const matrixPanel = (context: PanelContext, scene: MatrixScene): Panel =>
   draw: (surface, rect) => drawMatrix(surface, rect, context, scene),
   table: () => ({
     headers: [scene.rowTitle ?? 'Row', ...scene.columns],
-    rows: scene.rows.map(({ label, cells }) => [label, ...cells.map(exportCell)]),
+    rows: scene.rows.map((row) => [nameRow(context, row), ...row.cells.map(exportCell)]),
   }),
 });

@@ -6,6 +6,7 @@ import { range } from 'd3';
 import { MAX_CAPTIONED_AGENTS } from '../../../../engine/contract/explanation.ts';
 import type { RunData } from '../../../session/runData.ts';
 import { withAgentNames } from '../../../session/agentNames.ts';
+import { hasDefaultForm } from '../../../../engine/contract/agentNames.ts';
 import { distinctShortNames, NUMBERED_NAME, shortName, truncateName } from '../../drawing/draw/names.ts';
 import { clamp, FONT_SIZE, type Rect, type Size, type Surface } from '../../drawing/draw/surface.ts';
 import { LabelPlacer, listShorterForms } from '../../drawing/draw/labels.ts';
@@ -44,12 +45,11 @@ const MAX_FULLY_NAMED_AGENTS = 12;
 /** Names are truncated to these widths, in pixels. */
 const FULL_NAME_WIDTH = 150;
 const BRIEF_NAME_WIDTH = 110;
-const DEFAULT_NAME = /^Agent \d+$/;
 
 /** Whether a name says more than its abbreviation, and the run is small enough to show that. */
 const needsFullName = (name: string, n: number): boolean =>
   shortName(name) !== name &&
-  !DEFAULT_NAME.test(name) &&
+  !hasDefaultForm(name) &&
   (n <= MAX_FULLY_NAMED_AGENTS || !NUMBERED_NAME.test(name));
 
 /** Whether to leave a margin for names beside the nodes. */
@@ -191,7 +191,7 @@ function writeShortName(frame: NetworkFrame, label: AgentLabeller): void {
   const isAmbiguous = alive[agent] && isLikeCount(frame, short);
   if (!isAmbiguous && label.inside(short)) return;
   const isLostAmongCounts = data.n > MAX_FULLY_NAMED_AGENTS && isLikeCount(frame, name);
-  const hasOwnName = data.graph.names && !DEFAULT_NAME.test(name) && !isLostAmongCounts;
+  const hasOwnName = data.graph.names && !hasDefaultForm(name) && !isLostAmongCounts;
   const isCrashedInSmallRun =
     !alive[agent] && data.n <= MAX_FULLY_NAMED_AGENTS && projection.radius >= MIN_LABELLED_RADIUS;
   if (hasOwnName || isCrashedInSmallRun) label.beside(label.truncated(FULL_NAME_WIDTH));

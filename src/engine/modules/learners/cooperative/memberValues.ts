@@ -179,7 +179,7 @@ export function memberValuesScene(
       const row = qRow(table, agent, observations[agent]);
       const best = maxValue(q, row, actions);
       const cells = names.map((_, action) => numberCell(q[row + action], q[row + action] === best));
-      return { label: `Agent ${agent}`, agent, cells };
+      return { agent, cells };
     }),
   });
 }

@@ -223,7 +223,6 @@ function gradientScene(
       const payoffs = payoffsAgainstPartner(memory, play, agent);
       const cells = Array.from(payoffs, (payoff) => numberCell(payoff));
       return {
-        label: `Agent ${agent}`,
         agent,
         cells: [...cells, changeCell(firstActionGradient(payoffs))],
       };

@@ -101,7 +101,6 @@ export const createWolfPictures = <M extends ObservedClimb>(
         const averageValue = expectedValue(memory, memory.average, row);
         const step = policyValue > averageValue ? SLOW : FAST;
         return {
-          label: `Agent ${agent}`,
           agent,
           cells: [numberCell(policyValue), numberCell(averageValue), step],
         };

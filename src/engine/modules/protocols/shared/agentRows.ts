@@ -14,7 +14,7 @@ export const agentRows = (
 ): MatrixRow[] =>
   listShownAgents(host).map((agent) => {
     const { cells, note } = read(agent);
-    return { label: `Agent ${agent}`, agent, cells, note: host.alive[agent] ? note : 'crashed' };
+    return { agent, cells, note: host.alive[agent] ? note : 'crashed' };
   });
 
 /** The last `count` of the indices below `length`, or the first `count` while there are fewer. */

@@ -196,7 +196,6 @@ function partitionScenes(
       columnTitle: 'Class',
       columns: classNames,
       rows: agents.map((agent) => ({
-        label: `Agent ${agent}`,
         agent,
         cells: Array.from(countClasses(data, seconds, values, agent), (value, classIndex) =>
           toCell(value, classIndex, agent),

@@ -142,7 +142,7 @@ export function knownRouteScenes(map: GridMap, episodes: Float64Array, host: Hos
     const reach = Math.max(...shortestDistances.filter((_, cell) => greedyDistances[cell] < Infinity));
     const style = episodes[agent] > 0 ? KNOWN : KNOWN_UNVISITED;
     return {
-      label: hasFullNames ? `Agent ${agent}` : String(agent),
+      label: hasFullNames ? undefined : String(agent),
       agent,
       cells: columns.map((distance) => (distance <= reach ? { style } : null)),
     };

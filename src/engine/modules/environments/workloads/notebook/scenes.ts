@@ -56,7 +56,6 @@ export function notesScene({ notebooks }: NotebookState, { n }: Host): MatrixSce
     columnTitle: 'Kind of task',
     columns: notebooks[0].map((_, kind) => `Kind ${kind + 1}`),
     rows: notebooks.slice(0, MAX_DRAWN_AGENTS).map((notes, agent) => ({
-      label: `Agent ${agent}`,
       agent,
       cells: notes.map((note) => ({ style: NOTE_STYLES[gradeNote(note)] })),
     })),

@@ -39,7 +39,6 @@ export function creditScene(
         action: actions[agent],
       });
       return {
-        label: `Agent ${agent}`,
         agent,
         note: `for ${actionNames(play)[actions[agent]]}`,
         cells: [

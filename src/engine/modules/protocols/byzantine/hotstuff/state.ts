@@ -1,3 +1,4 @@
+import type { Violation } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { Sessions } from '../../shared/replicatedLog/sessions.ts';
@@ -99,7 +100,7 @@ export interface State {
   /** For the invariant checks: the block certified in each view and phase, and the requests executed. */
   certifiedBlocks: Map<number, number>;
   executedRequests: Sessions;
-  violation: { invariant: string; text: string } | null;
+  violation: Violation | null;
 }
 
 export const GENESIS_QC: QuorumCertificate = Object.freeze({

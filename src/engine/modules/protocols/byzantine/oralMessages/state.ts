@@ -1,3 +1,4 @@
+import type { Violation } from '../../../../contract/frame.ts';
 import { choice, integer, number, type ValuesOf } from '../../../../contract/params.ts';
 import { countMessages } from './paths.ts';
 
@@ -46,7 +47,7 @@ export interface State {
   round: number;
   sent: number;
   done: boolean;
-  violation: { invariant: string; text: string } | null;
+  violation: Violation | null;
 }
 
 const MAX_MESSAGES = 200_000;

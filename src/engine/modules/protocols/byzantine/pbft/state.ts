@@ -1,3 +1,4 @@
+import type { Violation } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 import { createHistory, type History } from '../../shared/replicatedLog/history.ts';
 import type { Sessions } from '../../shared/replicatedLog/sessions.ts';
@@ -129,7 +130,7 @@ export interface State {
   committedDigests: Map<number, number>;
   executedRequests: Sessions;
   /** The first violation, which the `check` hook reports after the event. */
-  violation: { invariant: string; text: string } | null;
+  violation: Violation | null;
 }
 
 export function createReplica(n: number): Replica {

@@ -1,5 +1,6 @@
 // Parameters, coins and safety checks shared by the binary agreement protocols of Ben-Or and Bracha.
 
+import type { Violation } from '../../../../contract/frame.ts';
 import { HONEST, type Host } from '../../../../contract/host.ts';
 import { choice, integer, number } from '../../../../contract/params.ts';
 import { timeoutParam } from './timeoutParam.ts';
@@ -90,7 +91,7 @@ export interface Decisions {
   lastProgressAt: number;
   flips: number;
   /** The first violation, which the `check` hook reports after the event. */
-  violation: { invariant: string; text: string } | null;
+  violation: Violation | null;
 }
 
 export const hasDecided = ({ decided }: Decisions, agent: number): boolean => decided[agent] >= 0;

@@ -1,8 +1,9 @@
+import type { Violation } from '../../../../contract/frame.ts';
 import type { Host } from '../../../../contract/host.ts';
 
 /** Holds the first violated invariant, which the `check` hook reports after the event. */
 export interface ViolationRecord {
-  violation: { invariant: string; text: string } | null;
+  violation: Violation | null;
 }
 
 export function recordViolation(record: ViolationRecord, invariant: string, text: string): void {

@@ -258,7 +258,6 @@ export function scenes(state: State, host: Host): Scene[] {
   const termPrefix = hasWideCells ? 'term ' : '';
   const contest = hasWideCells ? findContest(state, longest) : undefined;
   const rows = shown.map((_, agent) => ({
-    label: `Agent ${agent}`,
     agent,
     note: describeRole(state, host, agent, hasWideCells),
     staysClear: contest && !host.alive[agent],

@@ -28,7 +28,6 @@ function pollRow({ before, replies, after }: PollRecord, agent: number, samples:
   const outcome = after === undefined ? null : { style: heldStyle(after) };
   const hasSwitched = outcome !== null && after !== before;
   return {
-    label: `Agent ${agent}`,
     agent,
     cells: [
       { style: heldStyle(before) },

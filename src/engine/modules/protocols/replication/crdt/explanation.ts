@@ -102,7 +102,6 @@ function versionVectorsScene(
     columnTitle: 'Updates received from agent',
     columns: shown.map((_, agent) => String(agent)),
     rows: shown.map((replica, agent) => ({
-      label: `Agent ${agent}`,
       agent,
       note: describeValue(type, replica),
       cells: countsByAgent(replica.versionVector, shown.length).map((count, origin) => ({

@@ -91,6 +91,7 @@ const errors: readonly Metric<Estimates>[] = [
   {
     id: 'log-error',
     label: 'Max error (log)',
+    short: 'Max error',
     unit: 'log₁₀',
     help: 'log₁₀ of the largest distance from the true mean.',
     better: 'less',
