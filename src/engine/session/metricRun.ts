@@ -10,6 +10,11 @@ import { advanceSlice, finishInstant, MAX_MESSAGES_IN_FLIGHT, type Timer } from 
 export interface MetricRunOptions {
   /** Without a history, a series has only the values at its end. Sampling can cost far more than the run itself. */
   keepsHistory?: boolean;
+  /**
+   * The levels whose history is read. A level is any metric but a mean, a percentile or a running total, and one that is
+   * not listed has only its value at the end. Default: all.
+   */
+  levels?: readonly string[];
   /** As in `SessionOptions`. */
   horizon?: number | undefined;
 }
@@ -24,14 +29,14 @@ export class MetricRun {
     parts: Parts,
     commands: readonly Command[],
     timer: Timer,
-    { keepsHistory = true, horizon }: MetricRunOptions = {},
+    { keepsHistory = true, levels, horizon }: MetricRunOptions = {},
   ) {
     this.world = new World(parts, commands, {
       samples: true,
       checks: false,
       maxWorkPerEvent: MAX_MESSAGES_IN_FLIGHT,
     });
-    this.sampler = new MetricSampler(this.world, horizon);
+    this.sampler = new MetricSampler(this.world, horizon, levels);
     this.timer = timer;
     if (keepsHistory) this.world.onSample = (_, seconds) => this.sample(seconds);
   }

@@ -27,7 +27,13 @@ function intervalAfter(tick: number): number {
   return interval;
 }
 
-/** Keeps a bounded, evenly spaced series of all metrics. */
+/** Whether a metric's figure for a period is worked out from its history, as that of a mean, a percentile or a total is. */
+function needsHistory({ info, source }: MetricReader): boolean {
+  const { count, weight, percentile } = source?.metric ?? {};
+  return Boolean(info.cumulative || count || weight || percentile);
+}
+
+/** Keeps a bounded, evenly spaced series of the metrics. */
 export class MetricSampler {
   readonly metrics: readonly MetricInfo[];
   /** Only ever appended to or replaced. */
@@ -36,13 +42,23 @@ export class MetricSampler {
   ticks = 0;
   private readonly world: World;
   private readonly readers: readonly MetricReader[];
+  /** The same, except that a metric without a history reads as NaN. */
+  private readonly historyReaders: readonly MetricReader[];
   private readonly horizon: number;
 
-  /** Samples that would be discarded before the simulated time `horizon` are never taken. */
-  constructor(world: World, horizon = 0) {
+  /**
+   * Samples that would be discarded before the simulated time `horizon` are never taken. Given `levels`, the metrics
+   * that need no history have one only if it lists them.
+   */
+  constructor(world: World, horizon = 0, levels?: readonly string[]) {
     this.horizon = horizon;
     this.world = world;
     this.readers = metricReaders(world);
+    this.historyReaders = this.readers.map((reader) =>
+      !levels || levels.includes(reader.info.id) || needsHistory(reader)
+        ? reader
+        : { ...reader, read: () => Number.NaN },
+    );
     this.metrics = this.readers.map(({ info }) => info);
   }
 
@@ -51,7 +67,7 @@ export class MetricSampler {
     // One is left out, because rounding may put the last event just after the horizon.
     const ticksToHorizon = Math.max(0, (this.horizon - this.world.now) / seconds - 1);
     const isDue = this.ticks % intervalAfter(this.ticks + ticksToHorizon) === 0;
-    if (isDue) this.samples.push(yield* this.readWithTotals());
+    if (isDue) this.samples.push(yield* this.readWithTotals(this.historyReaders));
     const interval = intervalAfter(this.ticks);
     if (interval > intervalAfter(this.ticks - 1))
       this.samples = this.samples.filter(({ tick }) => tick % interval === 0);
@@ -60,9 +76,9 @@ export class MetricSampler {
   }
 
   /** The metrics now, without keeping them. */
-  *read(): Resumable<Pick<Sample, 'at' | 'values'>> {
+  *read(readers = this.readers): Resumable<Pick<Sample, 'at' | 'values'>> {
     const values: number[] = [];
-    for (const { read } of this.readers) {
+    for (const { read } of readers) {
       const value = read();
       values.push(isResumable(value) ? yield* value : value);
       if (isPauseDue(values.length)) yield;
@@ -84,8 +100,8 @@ export class MetricSampler {
     this.ticks = saved.ticks;
   }
 
-  private *readWithTotals(): Resumable<Sample> {
-    return Object.assign(yield* this.read(), readTotals(this.readers), { tick: this.ticks });
+  private *readWithTotals(readers = this.readers): Resumable<Sample> {
+    return Object.assign(yield* this.read(readers), readTotals(readers), { tick: this.ticks });
   }
 }
 
