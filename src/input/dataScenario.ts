@@ -17,7 +17,7 @@ const BASE: Scenario = {
   environment: { id: 'facts', limit: 1 },
 };
 
-const DEFAULT_SCENARIOS: Record<DataKind, Scenario> = {
+export const DEFAULT_SCENARIOS: Record<DataKind, Scenario> = {
   graph: { ...BASE, protocol: { id: 'gossip' } },
   dataset: {
     ...BASE,

@@ -6,7 +6,7 @@ import { guessKind, type KindGuess } from './detectKind.ts';
 import { withFormatDirective } from './graph/formats.ts';
 import { importData, type ImportedData } from './importData.ts';
 import { parseJson, unwrapJson } from './json.ts';
-import { DATA_KINDS, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
+import { DATA_KINDS, type DataKind, type ImportOptions, KIND_NOUNS, pathOfKind } from './kinds.ts';
 import { createReport, type ImportReport } from './report.ts';
 
 export interface ImportedFile extends ImportedData {
@@ -74,6 +74,10 @@ function importGuessed(
   }
 }
 
+/** The kind of data that the options name or imply. Only a dataset has a target, and only a workflow has kinds of node. */
+export const chosenKind = ({ kind, nodes, target }: ImportOptions): DataKind | undefined =>
+  kind ?? (nodes && 'workflow') ?? (target === undefined ? undefined : 'dataset');
+
 /**
  * Imports a data file, or returns null for a scenario or saved file. Throws a RangeError for unreadable data
  * and for a format that is not supported.
@@ -86,9 +90,7 @@ export function importFile(
 ): ImportedFile | null {
   if (options.kind !== undefined && !DATA_KINDS.includes(options.kind))
     rejectValue('kind', options.kind, `one of ${DATA_KINDS.join(', ')}`);
-  // Only a dataset has a target, and only a workflow has kinds of node.
-  const chosen =
-    options.kind ?? (options.nodes && 'workflow') ?? (options.target === undefined ? undefined : 'dataset');
+  const chosen = chosenKind(options);
   const json = unwrapJson(text);
   // The lines of a wrapped scenario could pass for a table.
   if (!chosen && json !== text && json.trim() !== '' && isDocument(json)) return null;

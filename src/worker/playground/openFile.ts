@@ -10,12 +10,19 @@ import { workflowView } from '../../document/links/workflowView.ts';
 import type { Choice, Scenario } from '../../engine/contract/scenario.ts';
 import type { Workflow } from '../../engine/contract/workflow.ts';
 import type { StrongFor } from '../../engine/contract/workflowRates.ts';
-import { scenarioWithData } from '../../input/dataScenario.ts';
+import { DEFAULT_SCENARIOS, scenarioWithData } from '../../input/dataScenario.ts';
 import { normalizeText, readFileText } from '../../input/decode.ts';
 import { UnknownColumnError } from '../../input/delimited.ts';
+import { guessKind } from '../../input/detectKind.ts';
 import { type ImportedData, importData } from '../../input/importData.ts';
-import { importFile } from '../../input/importFile.ts';
-import { type ColumnChoice, type ImportOptions, kindOfPath, pathOfKind } from '../../input/kinds.ts';
+import { chosenKind, importFile } from '../../input/importFile.ts';
+import {
+  activatingValues,
+  type ColumnChoice,
+  type ImportOptions,
+  kindOfPath,
+  pathOfKind,
+} from '../../input/kinds.ts';
 import { type ImportReport, withContext } from '../../input/report.ts';
 import { readColumnChoice } from '../../input/scenario.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
@@ -27,6 +34,7 @@ import { withOwnValuesOnly } from '../../input/workflow/ownValues.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
 import { disseminates } from '../../document/fit.ts';
 import { findInCatalog } from '../../engine/catalog.ts';
+import { loadEverything, loadModulesFor } from '../loadModules.ts';
 
 export interface ImportedScenario {
   scenario: Scenario;
@@ -74,6 +82,11 @@ function withKeptValues(imported: ImportedData, current: Scenario): ImportedData
   return { ...imported, text: merged, values: { ...imported.values, [pathOfKind(kind)]: merged } };
 }
 
+async function openSaved(text: string, name: string): Promise<LoadedDocument> {
+  await loadEverything();
+  return loadText(text, name);
+}
+
 /**
  * Reads a saved file or a data file. `path` names the parameter for which the user chose it, and `exampleId` the
  * example that `current` started from, if any.
@@ -87,13 +100,15 @@ export async function openFile(
 ): Promise<LoadedDocument | ImportedScenario> {
   const text = await readFileText(file, MAX_FILE_BYTES);
   const requestedKind = options.kind ?? kindOfPath(path) ?? undefined;
-  if (!requestedKind && findOwnFormat(text) === 'murmuration-playground') return loadText(text, file.name);
+  if (!requestedKind && findOwnFormat(text) === 'murmuration-playground') return openSaved(text, file.name);
   // A flowchart could be a workflow or a network. Unless the user has said which, arrows mean a workflow.
   const isWorkflow = !requestedKind && isDirectedFlowchart(normalizeText(text));
   const kind = isWorkflow ? 'workflow' : requestedKind;
+  const likelyKind = chosenKind({ ...options, kind }) ?? guessKind(text, file.name)?.kind;
+  if (likelyKind) await loadModulesFor(current, DEFAULT_SCENARIOS[likelyKind], activatingValues(likelyKind));
   const imported = withContext(file.name, () => importFile(text, file.name, { ...options, kind }));
   // A file that holds no data must be a saved document.
-  if (!imported) return loadText(text, file.name);
+  if (!imported) return openSaved(text, file.name);
   if (isWorkflow)
     imported.report.warnings.push('To read it as a network of agents, choose Graph in the import options.');
   // A dropped graph runs gossip. One chosen as the topology's file joins whatever is running.
@@ -118,13 +133,14 @@ export async function openFile(
  * is set if the text is a table that lacks the columns which the environment names. `converted` replaces the text:
  * the node editor needs a workflow as JSON.
  */
-export function readPastedText(
+export async function readPastedText(
   path: string,
   text: string,
   environment: Choice,
-): { report: ImportReport; resetsColumns: boolean; converted?: string } | null {
+): Promise<{ report: ImportReport; resetsColumns: boolean; converted?: string } | null> {
   const kind = kindOfPath(path);
   if (!kind || text.trim() === '') return null;
+  await loadModulesFor(activatingValues(kind));
   if (kind === 'workflow') {
     const { report, text: converted } = withContext(path, () => importData(text, kind));
     return { report, resetsColumns: false, converted };

@@ -1,10 +1,11 @@
 import { normalizeText, readFileText } from '../../input/decode.ts';
 import { guessKind } from '../../input/detectKind.ts';
-import { importFile } from '../../input/importFile.ts';
-import type { DataKind, ImportOptions } from '../../input/kinds.ts';
+import { chosenKind, importFile } from '../../input/importFile.ts';
+import { activatingValues, type DataKind, type ImportOptions } from '../../input/kinds.ts';
 import { createReport, type FieldReport, type ImportReport } from '../../input/report.ts';
 import { isDirectedFlowchart } from '../../input/workflow/flowchart.ts';
 import { MAX_FILE_BYTES } from '../../document/links/savedFile.ts';
+import { loadModulesFor } from '../loadModules.ts';
 
 /** What importing a file with some options would give. It has either a report or an error. */
 export interface ImportPreview {
@@ -25,8 +26,9 @@ const MAX_LINE_LENGTH = 200;
 export async function previewFile(file: File, options: ImportOptions): Promise<ImportPreview> {
   const text = await readFileText(file, MAX_FILE_BYTES);
   const lines = text.split('\n', PREVIEW_LINES).map((line) => line.slice(0, MAX_LINE_LENGTH));
-  const chosen = options.kind ?? (isDirectedFlowchart(normalizeText(text)) ? 'workflow' : undefined);
+  const chosen = chosenKind(options) ?? (isDirectedFlowchart(normalizeText(text)) ? 'workflow' : undefined);
   const kind = chosen ?? guessKind(text, file.name)?.kind;
+  if (kind) await loadModulesFor(activatingValues(kind));
   const report = createReport();
   let error: string | undefined;
   try {
