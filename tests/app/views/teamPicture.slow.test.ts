@@ -39,21 +39,21 @@ function look(design: Design, size = PHONE, figures?: RunFigures) {
 
 describe('on a phone', () => {
   it.each<[Design, string[]]>([
-    [{ agents: 32, roles: 'generalists', talk: 'Everyone' }, ['Queue', 'To everyone']],
+    [{ agents: 32, roles: 'generalists', talk: 'Everyone' }, ['To everyone']],
     [{ agents: 64, roles: 'specialists', talk: 'Hub' }, ['Via hub', 'Hub']],
     [{ agents: 4, roles: 'specialists', talk: 'Nobody', models: 'mixed' }, ['Nobody talks', 'Strong']],
-    [{ agents: 64, roles: 'orchestrator', talk: 'Hub' }, ['Queue', 'Via hub', 'Lead and hub']],
-    [{ agents: 2, roles: 'orchestrator', talk: 'Gossip' }, ['Queue', 'Gossip', 'Lead']],
-    [{ agents: 128, talk: 'Gossip', liars: true }, ['Queue', 'Gossip', 'Liar']],
-    [{ agents: 1, roles: 'orchestrator', talk: 'Gossip' }, ['Queue']],
+    [{ agents: 64, roles: 'orchestrator', talk: 'Hub' }, ['Via hub', 'Lead and hub']],
+    [{ agents: 2, roles: 'orchestrator', talk: 'Gossip' }, ['Gossip', 'Lead']],
+    [{ agents: 128, talk: 'Gossip', liars: true }, ['Gossip', 'Liar']],
+    [{ agents: 1, roles: 'orchestrator', talk: 'Gossip' }, []],
   ])('%j names its roles, its talk and its largest loss', (design, names) => {
-    const { scene, texts } = look(design);
+    const { scene, texts, tooltips } = look(design);
     const { main, percent } = findLargestLoss(groupUses(scene.uses));
     const loss = `${main.use.heading} ${Math.round(percent)}%`;
     expect(texts).toEqual(
       expect.arrayContaining([...names, loss, scene.note.text, 'Tasks', 'Solved', 'Failed']),
     );
-    expect(texts.includes('Queue')).toBe(names.includes('Queue'));
+    expect(tooltips.some(([name]) => name === 'Queue')).toBe(design.roles !== 'specialists');
     expect(sum(scene.uses, (use) => use.percent)).toBeCloseTo(100, 9);
   });
 });
@@ -95,13 +95,13 @@ it('takes its bar and its lead’s load from the finished runs, and lists a grou
 
 it('says what context is, and names what the arcs show', () => {
   const { texts, tooltips } = look({ agents: 8, roles: 'generalists', talk: 'Hub' }, LAPTOP);
-  expect(texts.join('|')).toMatch(/Loading context \d+%.*last 4\ss.*\d+% learnt/);
+  expect(texts.join('|')).toMatch(/Loading context \d+%.*last 4\ss.*Kinds learnt/);
   expect(tooltips.flat()).toContainEqual(expect.stringMatching(/^Context: .* keeps in mind\.$/));
 });
 
 it.each([false, true])('names wrong notes only if the team has some: liars %s', (liars) => {
   const { texts, description } = look({ agents: 8, talk: 'Hub', models: 'strong', luck: 0, liars }, LAPTOP);
-  expect(texts.some((text) => /^\d+% wrong notes$/.test(text))).toBe(liars);
+  expect(texts.includes('Wrong notes')).toBe(liars);
   expect(description.includes('wrong notes on 0%')).toBe(!liars);
 });
 

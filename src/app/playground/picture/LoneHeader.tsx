@@ -24,13 +24,13 @@ function useRunName(): string {
 export function LoneHeader({ ref }: { ref: Ref<RunHeader> }): ReactNode {
   const runName = useRunName();
   const figure = useHeaders()(0);
-  const { display, name, pinned } = usePlayground('document');
+  const { display, name, pinned, view } = usePlayground('document');
   // Its rows say what it is, and its figures need the room.
   const isOnlyDesign = buildsDesign(display) && name === undefined && pinned.length === 0;
   const runStyle = useRunStyle();
   useImperativeHandle(ref, () => ({ run: 0, runName: isOnlyDesign ? '' : runName, header: figure }));
   return (
-    <div className="playground-lone-header" style={runStyle(0)}>
+    <div className="playground-lone-header" style={runStyle(0)} data-has-curve={isOnlyDesign && !view.when}>
       {!isOnlyDesign && <span className="playground-run-name">{runName}</span>}
       <LargeFigure figure={figure} />
       <div className="playground-lone-figures">

@@ -58,9 +58,10 @@ export const gradeNotebook = ({ notes, rightMethods }: TeamState, agent: number)
 
 /** The percentage of the kinds on which an agent, or else the whole team, has a right note. */
 export function percentRight({ notes, rightMethods }: TeamState, agent?: number): number {
-  const pages =
-    agent === undefined ? notes.methods : notes.methods.subarray(agent * KINDS, (agent + 1) * KINDS);
+  const { methods } = notes;
+  const [from, to] = agent === undefined ? [0, methods.length] : [agent * KINDS, (agent + 1) * KINDS];
   let right = 0;
-  for (let page = 0; page < pages.length; page++) if (pages[page] === rightMethods[page % KINDS]) right += 1;
-  return (100 * right) / pages.length;
+  for (let first = from; first < to; first += KINDS)
+    for (let kind = 0; kind < KINDS; kind++) right += Number(methods[first + kind] === rightMethods[kind]);
+  return (100 * right) / (to - from);
 }

@@ -22,18 +22,19 @@ const ACTIVITIES: Record<TeamMember['activity'], string> = {
   other: 'Waiting or preparing',
 };
 /** In radii of the whole agent. */
-const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.7, 0.92, 0.16];
-/** A smaller agent has no room for the rest of its arc, or for the task or report that it holds. */
+const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.74, 0.93, 0.13];
+/** A smaller agent has no room for the task or report that it holds. */
 const MIN_DETAILED_RADIUS = 9;
 /** In a smaller ring, further labels would cover the agents. */
 const MIN_ROOMY_RADIUS = 55;
-/** A smaller share of wrong notes leaves no orange in the key's arc that would need a name. */
-const MIN_NAMED_WRONG = 0.02;
+/** A smaller share of wrong notes leaves too little orange in the arcs to need a name. */
+const MIN_NAMED_WRONG = 0.05;
 /** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
 const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
 
 function readLearnt({ notebook }: TeamMember): Learnt {
-  const shareOf = (wanted: number): number => sum(notebook, (grade) => +(grade === wanted)) / notebook.length;
+  const shareOf = (wanted: number): number =>
+    notebook.filter((grade) => grade === wanted).length / notebook.length;
   return { right: shareOf(RIGHT_NOTE), wrong: shareOf(WRONG_NOTE) };
 }
 
@@ -45,9 +46,8 @@ export function averageLearnt({ members }: Team): Learnt {
 function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, wrong }: Learnt): void {
   const [orbit, width] = [ARC_RADIUS * radius, Math.max(1, ARC_WIDTH * radius)];
   const parts = [
-    { stroke: colours.ink, from: 0, to: right },
+    { stroke: colours.soft, from: 0, to: right },
     { stroke: colours.orange, from: right, to: right + wrong },
-    ...(radius < MIN_DETAILED_RADIUS ? [] : [{ stroke: colours.belt, from: right + wrong, to: 1 }]),
   ];
   const angleOf = (share: number): number => 2 * Math.PI * (share - 0.25);
   for (const { stroke, from, to } of parts)
@@ -158,20 +158,19 @@ export function nameAgents(stage: Stage, leadBusy: number | undefined): void {
   }
 }
 
-/** One enlarged agent in the corner, with the team's mean notebook. */
+/** The key to the arcs: an agent with the team's mean notebook. The learning curve has the figure. */
 export function drawKey(stage: Stage): HitArea {
   const { surface, colours, team, table, wordSize } = stage;
   const { room, unit } = table;
   const learnt = averageLearnt(team);
-  const radius = Math.max(9, 18 * unit);
-  const place = { x: room.x + radius + 1, y: room.y + radius + 2, radius };
+  const radius = Math.max(8, 13 * unit);
+  const place = { x: room.x + radius, y: room.y + radius + 2, radius };
   drawArc(stage, place, learnt);
   drawDisc(stage, place, 'other');
-  const left = place.x + radius + 7 * unit + 2;
-  const style = { fill: colours.ink, size: wordSize - 2, bold: true };
-  surface.text(`${formatShare(learnt.right)} learnt`, left, place.y, style);
+  const left = place.x + radius + 6;
+  surface.text(unit > 0.6 ? 'Kinds learnt' : 'Learnt', left, place.y, { fill: colours.soft });
   if (unit > 0.6 && learnt.wrong >= MIN_NAMED_WRONG)
-    surface.text(`${formatShare(learnt.wrong)} wrong notes`, left, place.y + 16, { fill: colours.orange });
+    surface.text('Wrong notes', left, place.y + 15, { fill: colours.orange });
   return {
     rect: { ...boxAround(place), width: 2 * radius + 6 * wordSize },
     describe: () => [

@@ -74,7 +74,6 @@ export function drawCommonQueue(stage: Stage, tasks: number): HitArea[] {
     y: entrance.y + shown * pitch * ((i % rows) - (rows - 1) / 2),
   }));
   drawSquares(surface, colours.soft, places, SQUARE_SHARE * pitch * shown);
-  surface.text('Queue', room.x, bottom + 11, { fill: colours.soft });
   const rect = { x: room.x, y: top, width: entrance.x - room.x, height: 2 * half };
   return [{ rect, describe: describeQueue('Queue', tasks) }];
 }

@@ -130,7 +130,7 @@ export function planSeats(table: Table, count: number, { hasTrays, lead, hub, is
   const hasTwoRows = seated.length > MAX_IN_ONE_ROW;
   // Two rows need an even number of places, or the first seat and the last would be neighbours in one row.
   const placeCount = hasTwoRows ? 2 * Math.ceil(seated.length / 2) : seated.length;
-  const margin = beltWidth / 2 + (hasTrays ? trayDepth + 7 * unit : 13 * unit);
+  const margin = beltWidth / 2 + (hasTrays ? trayDepth + 7 * unit : 3 * unit);
   const gate = lead < 0 ? 0 : Math.min(MAX_GATE, (27 * unit) / measureRing(table, margin));
   const spacing = ((1 - 2 * gate) * measureRing(table, margin + 14 * unit)) / placeCount;
   const size = Math.min(22 * unit, spacing * (hasTwoRows ? 0.62 : 0.45));

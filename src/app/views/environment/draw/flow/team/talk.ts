@@ -3,8 +3,7 @@ import { groups, range } from 'd3';
 import { degree, edgeCount, type Graph, listNeighbours } from '../../../../../../engine/contract/graph.ts';
 import { capitalize } from '../../../../../common/format.ts';
 import { atRest } from '../../../../drawing/draw/glide.ts';
-import { traceCourse } from '../../../../drawing/draw/marks.ts';
-import { drawComet, symbol } from '../../../../drawing/draw/shapes.ts';
+import { drawComet } from '../../../../drawing/draw/shapes.ts';
 import { clamp, type PathBuilder, type Point, type Surface } from '../../../../drawing/draw/surface.ts';
 import { DROP_PROGRESS } from '../../../../network/draw/messageMarks.ts';
 import type { PanelContext } from '../../panel.ts';
@@ -24,10 +23,10 @@ interface Talk {
 
 /** How far the middle of a link is drawn towards the centre, which keeps those of neighbours in sight. */
 const BOWS: Record<Pattern, number> = { silence: 0, web: 0, pairs: 0.6, star: 0.4, links: 0.35 };
-/** A web of more links looks no different, and would slow every frame. */
-const MAX_WEB_LINKS = 180;
+/** A web is thinned to about this many links, since more are a tangle and slow every frame. */
+const WEB_LINKS = 128;
 /** The most messages that are drawn of one report to everyone. */
-const MAX_FAN = 32;
+const MAX_FAN = 16;
 /** More links than this are drawn as hairlines. */
 const MAX_BOLD_LINKS = 70;
 /** In seconds of playback. A faster message would fall between two frames. */
@@ -65,10 +64,13 @@ function forEachReport({ data, time }: PanelContext, since: number, visit: (row:
   });
 }
 
-/** Thins a web to every `stride`-th distance round the ring, which keeps it even. A selected agent keeps all its links. */
+/**
+ * Thins a web to every `stride`-th distance round the ring, which keeps it even. The longest distance stays, so that the
+ * middle is never empty. A selected agent keeps all its links.
+ */
 function isKept({ agent, data: { n } }: PanelContext, a: number, b: number, stride: number): boolean {
-  const distance = Math.abs(a - b);
-  return a === agent || b === agent || Math.min(distance, n - distance) % stride === 0;
+  const gap = Math.abs(a - b);
+  return a === agent || b === agent || (Math.floor(n / 2) - Math.min(gap, n - gap)) % stride === 0;
 }
 
 function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
@@ -83,12 +85,12 @@ function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
     });
     return [...pairs.values()];
   }
-  const stride = pattern === 'web' ? Math.ceil(edgeCount(graph) / MAX_WEB_LINKS) : 1;
-  return range(graph.n).flatMap((a) =>
-    listNeighbours(graph, a)
-      .filter((b) => a < b && isKept(context, a, b, stride))
-      .map((b): Link => [a, b]),
-  );
+  const distances = Math.max(2, Math.floor(WEB_LINKS / graph.n));
+  const stride = pattern === 'web' ? Math.ceil(Math.floor(graph.n / 2) / distances) : 1;
+  const links: Link[] = [];
+  for (let a = 0; a < graph.n; a++)
+    for (const b of listNeighbours(graph, a)) if (a < b && isKept(context, a, b, stride)) links.push([a, b]);
+  return links;
 }
 
 /** The quadratic curve of a link, up to a share of its length. */
@@ -115,7 +117,7 @@ function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grow
     }
   };
   const width = links.length > MAX_BOLD_LINKS ? hairline(surface) : 1.2;
-  const weight = pattern === 'web' ? clamp((1.5 * table.unit) / Math.sqrt(links.length), 0.05, 0.55) : 0.55;
+  const weight = pattern === 'web' ? clamp((1.8 * table.unit) / Math.sqrt(links.length), 0.1, 0.55) : 0.55;
   const style = {
     stroke: colours.pink,
     width,
@@ -146,27 +148,12 @@ function drawMessages(stage: Stage, pattern: Pattern): void {
     const course = curveOf(stage, pattern, [from[row], to[row]], 0.1 + 0.85 * progress);
     flights.push({ course, isWrong: Boolean(wrong[row]) });
   });
-  const size = Math.max(1.6, table.unit * (flights.length > MAX_BOLD_LINKS ? 2.7 : 3.5));
-  const colourOf = (isWrong: boolean): string => (isWrong ? colours.orange : colours.pink);
-  if (pattern !== 'web') {
-    for (const {
-      course: [, behind, tip],
-      isWrong,
-    } of flights)
-      drawComet(surface, colourOf(isWrong), towards(tip, behind, 5.5 * size), tip, size, { isWrong });
-    return;
+  const size = Math.max(1.6, table.unit * (pattern === 'web' ? 3 : 3.5));
+  for (const { course, isWrong } of flights) {
+    const [, behind, tip] = course;
+    const colour = isWrong ? colours.orange : colours.pink;
+    drawComet(surface, colour, towards(tip, behind, 5.5 * size), tip, size, { isWrong });
   }
-  // In a web every link looks alike, so a message's tail reaches back to its sender.
-  surface.path({ stroke: colours.pink, width: hairline(surface), opacity: 0.3 }, (path) => {
-    for (const { course } of flights) traceCourse(path, [course[0], course[2]]);
-  });
-  for (const {
-    course: [, , { x, y }],
-    isWrong,
-  } of flights)
-    surface.path({ fill: colourOf(isWrong) }, (path) =>
-      symbol(path, isWrong ? 'triangle' : 'circle', x, y, size),
-    );
 }
 
 export function drawTalk(stage: Stage): void {

@@ -37,8 +37,8 @@ interface Part extends TimeGroup {
 }
 
 const TITLE = 'Where the time goes';
-const LOSS_MARK = 'Largest loss';
 const LINE_HEIGHT = 19;
+const MAIN_FONT_SIZE = 18;
 /** A lower picture gives the title's line to the team. */
 const MIN_TITLED_HEIGHT = 300;
 const [PART_GAP, LABEL_GAP, HATCH_GAP] = [2, 10, 6];
@@ -81,7 +81,7 @@ export function describeTime({ uses, period }: Timesheet): string {
   const groups = groupUses(uses);
   const spent = groups.filter(({ percent }) => percent >= 0.5);
   if (spent.length === 0) return '';
-  return `${TITLE} ${period}: ${spent.map((group) => labelGroup(group)).join(', ')}. ${LOSS_MARK}: ${findLargestLoss(groups).main.use.heading}.`;
+  return `${TITLE} ${period}: ${spent.map((group) => labelGroup(group)).join(', ')}. Largest loss: ${findLargestLoss(groups).main.use.heading}.`;
 }
 
 const areaOf = (group: Part, rect: Rect): HitArea => ({
@@ -104,9 +104,10 @@ function drawLabels(
   line: Rect,
   dim: (colour: string) => string,
 ): HitArea[] {
+  const isMain = (part: Part): boolean => part === loss || part === parts[0];
   const fontOf = (part: Part) => ({
-    size: line.height > LINE_HEIGHT ? 15 : FONT_SIZE,
-    bold: part === loss || part === parts[0],
+    size: isMain(part) && line.height > LINE_HEIGHT ? MAIN_FONT_SIZE : FONT_SIZE,
+    bold: isMain(part),
   });
   const isWide = line.width >= MIN_KEYED_WIDTH;
   const discOf = ({ id }: Part) => (isWide ? DISCS[id] : undefined);
@@ -130,7 +131,7 @@ function drawLabels(
     if (disc) drawDisc({ surface, colours }, { x: x + 0.7 * DISC_RADIUS, y, radius: DISC_RADIUS }, disc);
     surface.text(labelGroup(part, isWide), x + indentOf(part), y, {
       ...fontOf(part),
-      fill: dim(part.colour),
+      fill: dim(isMain(part) ? part.colour : colours.soft),
     });
     free = x + widthOf(part);
     return areaOf(part, { ...line, x, width: widthOf(part) - LABEL_GAP });
@@ -154,8 +155,8 @@ export function drawTimeBar(
   { uses, period, isStale, metrics }: Timesheet,
 ): { top: number; areas: HitArea[] } {
   const hasTitle = room.height >= MIN_TITLED_HEIGHT;
-  const height = hasTitle ? 24 : 10;
-  const labelHeight = hasTitle ? 24 : LINE_HEIGHT;
+  const height = hasTitle ? 16 : 10;
+  const labelHeight = hasTitle ? 28 : LINE_HEIGHT;
   const bar = { ...room, y: room.y + room.height - labelHeight - height, height };
   const top = hasTitle ? bar.y - LINE_HEIGHT : bar.y;
   if (hasTitle) surface.text(`${TITLE} ${period}`, room.x, top + LINE_HEIGHT / 2 - 2, { fill: colours.soft });
@@ -183,9 +184,6 @@ export function drawTimeBar(
     surface.path({ fill }, (path) => roundedRect(path, part.box, hasTitle ? 4 : 3));
     if (part.id === 'faults') drawHatching(surface, part.box, colours.paper);
   }
-  const mark = { fill: colours.paper, bold: true, halo: dim(loss.colour) };
-  if (hasTitle && textWidth(LOSS_MARK, mark) + 14 <= loss.box.width)
-    surface.text(LOSS_MARK, loss.box.x + 7, bar.y + height / 2, mark);
   const labels = drawLabels(
     surface,
     colours,

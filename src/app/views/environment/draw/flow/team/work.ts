@@ -15,8 +15,6 @@ import { pointOnBelt, pointOnRing, type Table } from './table.ts';
 const [TASK_TRAVEL, RESULT_TRAVEL] = [0.6, 1];
 /** Marks follow the belt in straight steps of this share of a turn. */
 const TURN_STEP = 0.02;
-/** A branch leaves the belt this share of a turn before its agent. */
-const BRANCH_LEAD = 0.022;
 /** The arrows' scale lets one of them hold this many results. Only a larger number shrinks its marks. */
 const ARROW_CAPACITY = 160;
 /** The room between the arrows, for the words that say when. */
@@ -42,7 +40,7 @@ function traceHalf(
 const floorOfTray = (stage: Stage, turn: number): Point =>
   pointOnRing(stage.table, turn, stage.table.beltWidth / 2 + measureTrays(stage) * stage.table.trayDepth);
 
-/** The belt, with a branch to each agent: from the belt itself, or from a specialist's trays. */
+/** The belt, and a branch from each tray to the specialists who serve it. */
 export function drawBelt(stage: Stage): void {
   const { surface, colours, team, table, seats, seating } = stage;
   const { room, entrance, exit, beltWidth, unit } = table;
@@ -51,26 +49,19 @@ export function drawBelt(stage: Stage): void {
     segment(path, room.x, entrance.y, isAlone ? exit.x : entrance.x + 1, entrance.y);
     if (!isAlone) for (const side of [1, -1]) traceHalf(path, table, side);
   });
-  if (isAlone) return;
-  const { hasTrays, lead } = seating.after;
+  if (!seating.after.hasTrays) return;
   const width = Math.min(7 * unit, 0.45 * Math.min(...seats.map(({ radius }) => radius)));
-  for (const [agent, seat] of seats.entries()) {
-    if (agent === lead) continue;
-    const { turn } = seat;
-    const branch = turn <= 0.5 ? Math.max(0, turn - BRANCH_LEAD) : Math.min(1, turn + BRANCH_LEAD);
-    const branches = hasTrays
-      ? listTrayTurns(team, agent).map((tray) => [
-          floorOfTray(stage, tray),
-          pointOnRing(table, tray, beltWidth + table.trayDepth),
-        ])
-      : [[pointOnRing(table, branch, 0.2 * beltWidth), pointOnRing(table, turn, 0.45 * beltWidth)]];
+  for (const [agent, seat] of seats.entries())
     surface.path({ stroke: colours.belt, width }, (path) => {
-      for (const [from, corner] of branches) {
+      for (const turn of listTrayTurns(team, agent)) {
+        const [from, corner] = [
+          floorOfTray(stage, turn),
+          pointOnRing(table, turn, beltWidth + table.trayDepth),
+        ];
         path.moveTo(from.x, from.y);
         path.quadraticCurveTo(corner.x, corner.y, seat.x, seat.y);
       }
     });
-  }
 }
 
 /** The way along the belt between two turns of one half. A lone agent's belt is straight, and has none. */
