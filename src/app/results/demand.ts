@@ -5,3 +5,6 @@ import { createStore } from 'zustand/vanilla';
  * a file of its own, so that other work can give way without loading the studies.
  */
 export const areResultsAwaited = createStore(() => false);
+
+/** The same for the headline and its curve alone, without the trials that follow them. */
+export const isCurveAwaited = createStore(() => false);

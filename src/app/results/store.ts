@@ -28,7 +28,7 @@ import {
   type ShippedCurves,
   unpackPoint,
 } from '../../findings/points/shipped.ts';
-import { areResultsAwaited } from './demand.ts';
+import { areResultsAwaited, isCurveAwaited } from './demand.ts';
 
 const MAX_ENTRIES = 4000;
 /** A point often takes less time than its messages to the worker, so several are under way at once. */
@@ -200,6 +200,10 @@ export class ResultStore {
     for (const request of complete) request.end();
     const jobs = this.listJobs();
     areResultsAwaited.setState(jobs.some(isAwaited), true);
+    isCurveAwaited.setState(
+      jobs.some((job) => isAwaited(job) && job.priority !== 'trial'),
+      true,
+    );
     for (const [key, work] of this.running) {
       // A job that has delivered its final result is about to end by itself.
       const isClosing = this.entries.get(key)?.progress === 1;

@@ -1,6 +1,7 @@
 /** The rows of buttons that a document declares. */
-import { type ReactNode, useId } from 'react';
+import { type ReactNode, useEffect, useId } from 'react';
 import type { Row, RowOption } from '../../../content/schema/display.ts';
+import { buildsDesign } from '../../../content/schema/rows.ts';
 import { findOption } from '../../../document/rows.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController, useStateWithoutDrag } from '../context.ts';
@@ -56,6 +57,18 @@ export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { i
 export function RowControl({ row }: { row: Row }): ReactNode {
   const controller = useController();
   const state = useStateWithoutDrag();
+  const { scenario, commands, display } = state.document;
+  const isReady = state.session !== null && buildsDesign(display);
+  useEffect(() => {
+    if (!isReady) return undefined;
+    const outdated = new AbortController();
+    // Without its prepared runs, a row only responds later.
+    import('../store/readyOptions.ts')
+      .then(({ prepareOptions }) => prepareOptions(controller, row, outdated.signal))
+      .catch(() => undefined);
+    return () => outdated.abort();
+    // oxlint-disable-next-line react/exhaustive-effect-dependencies -- other settings or commands need other runs
+  }, [controller, row, isReady, scenario, commands]);
   return (
     <ButtonRow
       path={row.id}
