@@ -233,7 +233,7 @@ it('traffic beside a curve of coverage is grey where few agents are reached', as
   const { setup, curves } = await readCurves(plotting(spreading(ring), scaling));
   const [{ samples, variant }] = curves;
   const greyOf = (metric: string) =>
-    failingSamples(samplesOfQuantity({ metric }, variant.measure, samples)).map(({ at }) => at);
+    failingSamples(samplesOfQuantity({ metric }, variant, samples)).map(({ at }) => at);
   expect(greyOf('world.sent')).toEqual(setup.axis.values.slice(1));
   expect(greyOf('environment.informed')).toEqual([]);
 

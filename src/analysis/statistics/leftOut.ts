@@ -36,14 +36,6 @@ export interface Served {
   leftOut?: Unserved;
 }
 
-/** Traffic is a total of the run and no mean over served work, but it too falls when work is not done. */
-const TRAFFIC = ['world.sent', 'world.bytes', 'world.busiest'];
-const UNSERVED_WORK: LeftOut = { metric: 'environment.unserved', clause: 'of the work is not done' };
-
-/** The share that decides whether a design may lead on a metric of traffic, if the workload reports it. */
-export const leftOutOfTraffic = (id: string): LeftOut | undefined =>
-  TRAFFIC.includes(id) ? UNSERVED_WORK : undefined;
-
 /** For traffic where all work counts as done, but may be done badly: agents that never talk send the fewest messages. */
 export const holdAgainst = (metric: string, label: string, unit: string): HeldAgainst => ({
   metric,
@@ -51,31 +43,39 @@ export const holdAgainst = (metric: string, label: string, unit: string): HeldAg
   result: { isPercent: unit === '%' },
 });
 
-/** Results that are themselves a share of the work, which a time or a cost of the same runs leaves out. */
-export const SHARES_OF_WORK: readonly LeftOut[] = [
-  UNSERVED_WORK,
-  { ...UNSERVED_WORK, metric: 'environment.missed' },
-  { ...UNSERVED_WORK, metric: 'environment.availability', isServed: true },
-  { ...UNSERVED_WORK, metric: 'environment.spread', isServed: true },
-];
-
 /** `read` gives the mean of a metric by its full id. */
 export function readLeftOut(
   declared: HeldAgainst | undefined,
-  read: (id: string) => number,
+  read: (id: string) => number | undefined,
 ): Unserved | undefined {
   if (!declared) return undefined;
-  const { metric, clause, isServed, result } = declared;
-  const value = read(metric);
+  const { metric, clause, isServed, result, lowerBound } = declared;
+  const value = read(metric) ?? Number.NaN;
   if (result)
     return { percent: 0, clause, result: { ...result, value: Number.isNaN(value) ? -Infinity : value } };
   const percent = isServed ? 100 - value : value;
+  if (lowerBound && (read(lowerBound.metric) ?? 0) > 0)
+    return { percent: percent || 0, clause, lowerBound: lowerBound.reason };
   return percent > 0 ? { percent, clause } : undefined;
 }
+
+/** The metrics that tell whether some of these are only a lower bound. Whoever keeps means must keep theirs too. */
+export const listBoundMetrics = (metrics: readonly { leavesOut?: LeftOut }[]): string[] =>
+  metrics.flatMap(({ leavesOut }) => leavesOut?.lowerBound?.metric ?? []);
 
 export const percentLeftOut = ({ leftOut }: Served): number => leftOut?.percent ?? 0;
 
 export const isLowerBound = ({ leftOut }: Served): boolean => leftOut?.lowerBound !== undefined;
+
+/** "≥ 4.3¢" for a lower bound, and otherwise the figure as it is. */
+export const markBound = (figure: string, result: Served): string =>
+  isLowerBound(result) ? `≥\u00a0${figure}` : figure;
+
+/** "only a lower bound, because a reply’s price is not known", for the first result that is one. */
+export function wordBound(...results: readonly Served[]): string | undefined {
+  const reason = results.find(isLowerBound)?.leftOut?.lowerBound;
+  return reason && `only a lower bound, because ${reason}`;
+}
 
 /** Whether the first serves clearly less, or has a clearly lower result, and so cannot be ahead of the second. */
 export function servesLess(a: Served, b: Served): boolean {
@@ -109,7 +109,7 @@ export function formatLeftOut(result: Served): string {
 
 /** "79% of requests fail", or "“Match” is 18%". Undefined if nothing is left out. */
 export function wordLeftOut({ leftOut }: Served): string | undefined {
-  if (!leftOut) return undefined;
+  if (!leftOut || (leftOut.percent === 0 && !leftOut.result)) return undefined;
   const figure = formatLeftOut({ leftOut });
   return leftOut.result ? `${leftOut.clause} ${figure}` : `${figure} ${leftOut.clause}`;
 }

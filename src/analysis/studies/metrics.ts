@@ -15,7 +15,7 @@ import { resolveModule } from '../../engine/programs.ts';
 /** What is needed to display a metric. */
 export type Measure = Pick<
   MetricInfo,
-  'label' | 'unit' | 'help' | 'primary' | 'better' | 'cumulative' | 'kind' | 'leavesOut'
+  'label' | 'unit' | 'help' | 'primary' | 'better' | 'cumulative' | 'kind' | 'leavesOut' | 'fallsWith'
 >;
 
 /** The metrics of a validated scenario by full id: "environment.tokens", "faults.0.crashes", "world.sent". */
@@ -93,10 +93,13 @@ export function* readMetrics(
 /** What a metric, or else the denominator of a ratio, leaves out. Undefined unless `all` has the metric with that share. */
 export function findLeftOut(name: string, all: ReadonlyMap<string, Measure>): LeftOut | undefined {
   const ids = [...all.keys()];
-  return termsOf(name)
-    .filter((term) => hasMetric(term, ids))
-    .map((term) => all.get(resolveMetricId(term, ids))?.leavesOut)
-    .find((declared) => declared && all.has(declared.metric));
+  const [own, below] = termsOf(name).map((term) =>
+    hasMetric(term, ids) ? all.get(resolveMetricId(term, ids))?.leavesOut : undefined,
+  );
+  // Dividing by a lower bound gives no lower bound.
+  return [own, below?.lowerBound ? { ...below, lowerBound: undefined } : below].find(
+    (one) => one && all.has(one.metric),
+  );
 }
 
 /** The direction that a metric declares to be better in all of these scenarios. A ratio of two metrics has none. */

@@ -125,13 +125,15 @@ export function planScaling(scenario: Scenario): ScalingPlan {
   const declared = declarationsOf(scenario);
   const infos = metricsOf(scenario) as Map<string, MetricInfo>;
   const metrics = [...infos].map(
-    ([id, { label, unit, better, kind, leavesOut }]): SweepMetric => ({
+    ([id, { label, unit, better, kind, leavesOut, fallsWith, shareOfWork }]): SweepMetric => ({
       id,
       label,
       unit,
       ...(better ? { better } : { better: 'more', isNeutral: true }),
       ...(kind && { kind }),
       ...(leavesOut && infos.has(leavesOut.metric) && { leavesOut }),
+      ...(fallsWith && { fallsWith }),
+      ...(shareOfWork && { shareOfWork }),
     }),
   );
   const recordable = studyMetricsOf(scenario);

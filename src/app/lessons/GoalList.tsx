@@ -1,5 +1,6 @@
 import { Check, Circle, X } from 'lucide-react';
 import type { ReactNode } from 'react';
+import { markBound, wordBound } from '../../analysis/statistics/leftOut.ts';
 import type { Goal } from '../../teaching/lessons/lesson.ts';
 import type { ChallengeResult } from './store/challenge.ts';
 import { formatQuantity } from '../common/format.ts';
@@ -31,7 +32,8 @@ export const describeMisses = (goals: readonly Goal[], result: ChallengeResult):
   goals.flatMap((goal, index) => {
     const measured = result.goals.at(index);
     if (!measured || measured.isMet) return [];
-    return `${goal.label}: ${formatMeasured(measured.value, goal)}. Goal: ${describeBounds(goal)}.`;
+    const figure = [formatMeasured(measured.value, goal), wordBound(measured)].filter(Boolean).join(', ');
+    return `${goal.label}: ${figure}. Goal: ${describeBounds(goal)}.`;
   });
 
 /** `isMet` is undefined until the goal has been checked. */
@@ -53,7 +55,7 @@ export function GoalList({ goals, result }: { goals: readonly Goal[]; result?: C
               {goal.label}: {describeBounds(goal)}
               {measured && <span className="visually-hidden">. Result: </span>}
             </span>
-            {measured && <strong>{formatMeasured(measured.value, goal)}</strong>}
+            {measured && <strong>{markBound(formatMeasured(measured.value, goal), measured)}</strong>}
           </li>
         );
       })}

@@ -80,6 +80,8 @@ export interface LeftOut {
   isServed?: boolean;
   /** What follows the percentage that is left out, in a sentence: "of agents are never reached". */
   clause: string;
+  /** While this other `metric` is above 0, the value is only a lower bound. The `reason` follows "because". */
+  lowerBound?: { metric: string; reason: string };
 }
 
 export interface MetricInfo {
@@ -102,6 +104,10 @@ export interface MetricInfo {
    * never wins on it, and no trend is read across clearly different shares.
    */
   leavesOut?: LeftOut;
+  /** For a total, such as of messages, that is true as it stands, but that also falls when this work is not done. */
+  fallsWith?: LeftOut;
+  /** Marks a percentage of the work, which a time or a cost of the same runs then covers or leaves out. */
+  shareOfWork?: 'served' | 'unserved';
   /** Plotted by default. */
   primary?: boolean;
   /** Its chart is headed as a learning curve, although the scenario has no learner. */

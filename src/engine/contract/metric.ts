@@ -1,4 +1,4 @@
-import type { MetricInfo, Verdict } from './frame.ts';
+import type { LeftOut, MetricInfo, Verdict } from './frame.ts';
 import type { Host } from './host.ts';
 import type { Resumable } from './resumable.ts';
 
@@ -61,18 +61,26 @@ export function describeMetric(metric: Metric | WorldMetric, isRegression = fals
   };
 }
 
+/** The same declaration with other names for its metrics. */
+export const renameShares = ({ lowerBound, ...share }: LeftOut, rename: (id: string) => string): LeftOut => ({
+  ...share,
+  metric: rename(share.metric),
+  ...(lowerBound && { lowerBound: { ...lowerBound, metric: rename(lowerBound.metric) } }),
+});
+
 /** A metric of the layer at `path`, with full ids. */
 export function describeMetricAt(
   path: string,
   metric: Metric | WorldMetric,
   isRegression = false,
 ): MetricInfo {
-  const { id, leavesOut } = metric;
+  const { id, leavesOut, fallsWith } = metric;
   const inFull = (name: string): string => (name.includes('.') ? name : `${path}.${name}`);
   return {
     ...describeMetric(metric, isRegression),
     id: `${path}.${id}`,
-    ...(leavesOut && { leavesOut: { ...leavesOut, metric: inFull(leavesOut.metric) } }),
+    ...(leavesOut && { leavesOut: renameShares(leavesOut, inFull) }),
+    ...(fallsWith && { fallsWith: renameShares(fallsWith, inFull) }),
   };
 }
 

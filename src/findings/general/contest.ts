@@ -1,5 +1,6 @@
 /** Finds which of two designs leads where along the axis, and by how much. `contestWords.ts` words the result. */
 import { union } from 'd3';
+import { isLowerBound } from '../../analysis/statistics/leftOut.ts';
 import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
 import { judgeCurves, meanAt, resultAt } from '../curves/reading.ts';
 import { isBetter, marginOf, type Rules } from '../judge.ts';
@@ -42,11 +43,14 @@ export interface ClearLead {
   wins: readonly number[];
   /** The winner's curve is mostly ahead, and only noise limits its wins, so naming their place would mislead. */
   isBlurred: boolean;
-  /** Absent if a ratio would mean nothing. */
+  /** Absent if a ratio would mean nothing, or if a result is only a lower bound. */
   gaps?: Gaps;
 }
 
 export type Contest = Draw | Crossing | ClearLead;
+
+const hasLowerBound = (pair: readonly Design[]): boolean =>
+  pair.some(({ samples }) => samples.some(isLowerBound));
 
 function measureGaps(pair: readonly Design[], at: readonly number[], { isPercent }: Rules): Gaps | undefined {
   const means = at.map((size) => pair.map((design) => meanAt(design, size) ?? NaN));
@@ -86,7 +90,9 @@ function measureLead(
   const leading = isScattered ? listAhead(shared, { ...rules, margin: 0 }, winner, loser) : ahead;
   const isNeverBehind = listAhead(shared, rules, loser, winner).length === 0;
   const isBlurred = leading.length > Math.max(wins.length, shared.length / 2) && isNeverBehind;
-  const gaps = measureGaps([winner, loser], isBlurred ? ahead : wins, rules);
+  const gaps = hasLowerBound([winner, loser])
+    ? undefined
+    : measureGaps([winner, loser], isBlurred ? ahead : wins, rules);
   return { kind: 'lead', winner, loser, wins, isBlurred, gaps };
 }
 
@@ -103,6 +109,8 @@ export function findContest({ sizes, rules }: Facts, pair: readonly Design[]): C
     shared.filter((at) => isBetter(resultAt(design, at), resultAt(other, at), rules));
   const [a, b] = listWins(pair[0], pair[1]).length > 0 ? pair : pair.toReversed();
   const [wins, losses] = [listWins(a, b), listWins(b, a)];
+  // A tie at the few sizes without a lower bound would be taken for the verdict on the designs.
+  if (wins.length === 0 && hasLowerBound(pair)) return undefined;
   if (wins.length === 0) return { kind: classifyDraw(pair, shared, rules), pair, shared };
   if (losses.length > 0) return { kind: 'crossing', pair: [a, b], wins, losses };
   return measureLead([a, b], wins, shared, rules);

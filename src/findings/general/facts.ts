@@ -1,4 +1,5 @@
 /** What the general headline is made from. */
+import type { Served } from '../../analysis/statistics/leftOut.ts';
 import type { Subject } from '../../analysis/studies/scaling/findings.ts';
 import type { MetricLabel } from '../../analysis/studies/sweep/sweep.ts';
 import type { Line } from '../finding.ts';
@@ -39,6 +40,7 @@ export interface Design extends Line {
   ranWith?: number;
   /** In the unit of the facts' `cost`. */
   cost?: number;
+  leftOutOfCost?: Served['leftOut'];
   /** For a team whose measure is no percentage: the percentage of its tasks that are solved. */
   solved?: number;
   /** The liars that harm other designs cannot act on it, so its results would flatter it. */

@@ -137,6 +137,7 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
   const { choice } = variant;
   const sample = samples.find((one) => one.at === at);
   const cost = costAxisOf(variant);
+  const priced = cost && withCosts(curve, cost).find(({ n }) => n === at);
   // An alternative that is not running has no picture in which a violation could be seen.
   const violated = choice ? [] : samples.filter((one) => one.violated).map((one) => Number(one.at));
   return {
@@ -145,7 +146,8 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
     lacks: readLacks(setup, curve),
     sizeLimit: readSizeLimit(setup, variant, at),
     violations: { sizes: violated, isPartial: sample?.violated !== sample?.outcomes.length },
-    cost: cost && withCosts(curve, cost.id).find(({ n }) => n === at)?.cost,
+    cost: priced?.cost,
+    leftOutOfCost: priced?.leftOut,
     ignoresLies: escapesLies(setup, variant),
     unranked: explainUnrankedRun(setup, variant),
     solved: readSolved(curve, at),

@@ -5,10 +5,10 @@ import { asClause, inSentence } from '../../analysis/studies/sweep/format.ts';
 import { plainText, say, type Wording } from '../../content/examples/finding.ts';
 import { capitalize, formatPlotted, formatReading } from '../../document/format.ts';
 import { meanAt, resultAt } from '../curves/reading.ts';
-import { lookAlike, wordMeasure } from '../phrases.ts';
+import { isMeasurePlural, lookAlike, nameMeasure, wordMeasure } from '../phrases.ts';
 import { type Design, type Facts, type Lack, lackAt } from './facts.ts';
 import { asSentence, nameDesign, nameRival, wordPlace, wordWhere } from './names.ts';
-import { listLeftOut } from '../../analysis/statistics/leftOut.ts';
+import { isLowerBound, listLeftOut, markBound, wordBound } from '../../analysis/statistics/leftOut.ts';
 
 /** A team that solves a smaller percentage of its tasks is not to be judged by its time or tokens alone. */
 const FEW_SOLVED = 25;
@@ -106,6 +106,15 @@ export function wordFailures(facts: Facts, designs: readonly Design[]): Wording 
   return say`${place}, ${figures}.`;
 }
 
+/** "The cost per task for Debate is only a lower bound, because a reply’s price is not known." */
+export function wordLowerBound(facts: Facts, designs: readonly Design[]): Wording | undefined {
+  const bounded = designs.filter(({ samples }) => samples.some(isLowerBound));
+  const bound = wordBound(...bounded.flatMap(({ samples }) => samples));
+  if (!bound) return undefined;
+  const verb = isMeasurePlural(facts.topic) ? 'are' : 'is';
+  return asSentence(say`${nameMeasure(facts.topic)}${wordAffected(facts, bounded)} ${verb} ${bound}.`);
+}
+
 /** Where there are results, if no design has one at the visitor's size. */
 export function wordOtherSizes(facts: Facts): Wording | undefined {
   const { designs, topic, sizes, at } = facts;
@@ -145,7 +154,9 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
     return say`${place} ${most < FEW_SOLVED && 'only '}${listFigures(designs, asShares(solved), `of ${tasks} are solved`)}.`;
   const costs = designs.flatMap((design) => design.cost || []);
   if (!cost || costs.length < 2 || lookAlike(costs[0], costs[1])) return undefined;
-  const prices = costs.map((value) => formatPlotted(value, cost.unit, costs));
+  const prices = designs.map(({ leftOutOfCost: leftOut }, i) =>
+    markBound(formatPlotted(costs[i], cost.unit, costs), { leftOut }),
+  );
   return say`${place} the ${inSentence(cost.label)} is ${listFigures(designs, prices)}.`;
 }
 

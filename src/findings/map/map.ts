@@ -3,7 +3,7 @@ import { max, min } from 'd3';
 import type { SweepMetric } from '../../analysis/studies/sweep/sweep.ts';
 import { formatPlotted } from '../../document/format.ts';
 import type { PointVerdict } from '../judge.ts';
-import { fallsShort, type Served } from '../../analysis/statistics/leftOut.ts';
+import { fallsShort, isLowerBound, markBound, type Served } from '../../analysis/statistics/leftOut.ts';
 import type { Compared } from '../../analysis/studies/scaling/experiment.ts';
 
 export interface MapTick {
@@ -97,7 +97,7 @@ export function formatMeanIn(
   const figures = among?.flatMap((result) => (result && !result.isRunLength ? result.mean : []));
   return cell.results[design]?.isRunLength
     ? 'whole run'
-    : formatPlotted(meanIn(cell, design), measure.unit, figures);
+    : markBound(formatPlotted(meanIn(cell, design), measure.unit, figures), cell.results[design] ?? {});
 }
 
 export const winnerOf = ({ verdict }: MapCell): number | undefined =>
@@ -111,6 +111,8 @@ export interface Lead {
   isRatio: boolean;
   /** The difference, or the logarithm of the ratio. */
   size: number;
+  /** One of the two means is only a lower bound, so the lead may be larger. */
+  isAtLeast?: true;
 }
 
 /** Undefined without a winner, and where no rival has a result. */
@@ -122,7 +124,11 @@ export function leadIn({ measure, designs }: DesignMap, cell: MapCell): Lead | u
   if (rival === undefined) return undefined;
   const own = meanIn(cell, winner);
   const isRatio = measure.unit !== '%' && Math.min(own, rival) > 0;
-  return { own, rival, isRatio, size: Math.abs(isRatio ? Math.log(own / rival) : own - rival) };
+  const size = Math.abs(isRatio ? Math.log(own / rival) : own - rival);
+  const isAtLeast = [winner, others.indexOf(rival)].some((design) =>
+    isLowerBound(cell.results[design] ?? {}),
+  );
+  return { own, rival, isRatio, size, ...(isAtLeast && { isAtLeast }) };
 }
 
 /** The designs that win somewhere. */

@@ -54,7 +54,7 @@ function describeVerdict(map: DesignMap, cell: MapCell): string {
   const { label } = map.designs[verdict.line];
   const lead = leadIn(map, cell);
   return lead
-    ? `${label} is ${formatLead(map, lead)} ${nameAdvantage(map)}.`
+    ? `${label} is ${lead.isAtLeast ? 'at least ' : ''}${formatLead(map, lead)} ${nameAdvantage(map)}.`
     : `Only ${label} has a result in every run.`;
 }
 

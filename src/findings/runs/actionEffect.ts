@@ -2,6 +2,7 @@
 import { greatest } from 'd3';
 import {
   formatLeftOut,
+  markBound,
   needsLeftOut,
   percentLeftOut,
   type Served,
@@ -48,7 +49,8 @@ function listEffects(document: PlaygroundDocument, pair: ActedRun, charts: reado
     if (!metric) return [];
     const [acted, untouched] = [pair.acted, pair.untouched].map((results): Outcome => {
       const { value, margin } = results.read(id);
-      return { value, margin, text: formatReading(value, metric.unit), leftOut: leftOutIn(results, id) };
+      const leftOut = leftOutIn(results, id);
+      return { value, margin, text: markBound(formatReading(value, metric.unit), { leftOut }), leftOut };
     });
     const label = document.display?.labels?.[chart] ?? metric.label;
     return Number.isFinite(untouched.value)

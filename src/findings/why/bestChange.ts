@@ -40,7 +40,8 @@ export async function findBestChange(
   const [now, ...trials] = await run([present, ...changes.map(({ scenario }) => scenario)], setup.seeds);
   if (!now || !isComplete(now) || rules.isNeutral) return undefined;
 
-  const costsMore = ({ means }: Trial): boolean => cost !== undefined && means[cost.id] > now.means[cost.id];
+  const costsMore = ({ means, lowerBounds = [] }: Trial): boolean =>
+    cost !== undefined && (means[cost.id] > now.means[cost.id] || lowerBounds.includes(cost.id));
   const before = meanOf(resultOf(now).outcomes);
   function gainOf(trial: Trial): number {
     const after = meanOf(resultOf(trial).outcomes);

@@ -59,5 +59,10 @@ export function wordPrice(setup: TrialSetup, now: Trial, remedy: Trial): string 
   const counters = isPerRound && setup.seconds !== undefined ? listRoundCounters(setup, setup.present) : [];
   const rounds = counters.find(isSpentByBoth);
   const [before, after] = trials.map(({ means }) => means[metric] / (rounds ? means[rounds] : 1));
-  return wordRatio(after / before, noun, rounds ? ' per round' : '');
+  const price = wordRatio(after / before, noun, rounds ? ' per round' : '');
+  const [wasBound, isBound] = trials.map(({ lowerBounds }) => lowerBounds?.includes(metric));
+  if (!wasBound && !isBound) return price;
+  // Beside a lower bound, all that is known is that the bound itself is dearer.
+  const isKnown = !(wasBound && isBound) && (isBound ? after / before - 1 : 1 - after / before) >= MIN_CHANGE;
+  return isKnown ? `At least ${price}` : undefined;
 }

@@ -126,7 +126,7 @@ it('orders sizes by cost without the free ones, and mentions only violations tha
     '',
     samples.map(({ at }) => [at, 1]),
   );
-  expect(withCosts({ ...curve, samples }, 'cost').map(({ n }) => n)).toEqual([2, 1]);
+  expect(withCosts({ ...curve, samples }, { id: 'cost' }).map(({ n }) => n)).toEqual([2, 1]);
   const sentences = [samples, samples.slice(2)].map((own) =>
     describeViolations(own, (found) => found.map(({ at }) => at).join()),
   );

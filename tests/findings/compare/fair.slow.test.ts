@@ -307,17 +307,6 @@ describe('a list in which something other than the design would decide', () => {
   });
 
   it.each([
-    ['success', undefined],
-    ['cost-per-task', 'A reply’s price is not known'],
-  ])('ranks a debate by its success, but not by its cost: %s', async (measure, reason) => {
-    const document = open('votes-level-off');
-    const view = { ...document.view, scaling: { ...document.view.scaling, measure } };
-    const { options } = await setUpList({ ...document, view }, 'architecture.strategy');
-    const reasons = Object.fromEntries(options.map(({ id, unranked }) => [id, unranked]));
-    expect(reasons).toMatchObject({ debate: reason, vote: undefined });
-  });
-
-  it.each([
     ['specialists', 'alike'],
     ['sequential-task', 'alike'],
     ['subagent-cost', 'alike'],

@@ -15,7 +15,9 @@ it('prices networks in messages under the same limit', async () => {
   expect(ranking.price?.label).toBe('Messages');
 });
 
-it('gives a debate no cost, and so never lists it as the cheaper design', { timeout: 60_000 }, async () => {
+it('gives a debate only a lower bound of its cost, and never lists it as the cheaper design', {
+  timeout: 60_000,
+}, async () => {
   const { setup, ranking, table } = await openList(
     findExample('votes-level-off').document,
     'architecture.strategy',
@@ -25,7 +27,7 @@ it('gives a debate no cost, and so never lists it as the cheaper design', { time
   expect(vote?.priceText).toBe('8 ¢');
   expect(debate).toMatchObject({
     price: undefined,
-    priceText: undefined,
+    priceText: expect.stringMatching(/^≥\s\d/),
     remark: 'a reply’s price is not known',
   });
   expect(byPrice.at(-1)).toBe(debate);

@@ -1,6 +1,8 @@
 import { expect, it } from 'vitest';
 import type { Command } from '../../../src/engine/contract/command.ts';
-import type { Goal } from '../../../src/teaching/lessons/lesson.ts';
+import { type Runners, verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
+import { MODEL_REVISION } from '../../../src/document/links/savedFile.ts';
+import type { Goal, Solution } from '../../../src/teaching/lessons/lesson.ts';
 import { attemptOf } from '../../../src/app/lessons/store/challenge.ts';
 import { gossip as scenario } from '../../app/session/helpers.ts';
 import { challengeOf, check, crash, probe } from './helpers.ts';
@@ -36,6 +38,32 @@ it('takes the steps of agents that are still learning for a lower bound only', a
   ];
   const result = await check({ ...step, challenge: { ...step.challenge, seconds: 2, goals } });
   expect(result.goals.map(({ isMet }) => isMet)).toEqual([false, true]);
+});
+
+it('lets a debate’s cost meet no upper limit, unless the solution is of an earlier revision', async () => {
+  const cost: Goal = { label: 'Cost', kind: 'metric', id: 'environment.cost' };
+  const challenge = {
+    seconds: 600,
+    goals: [
+      { ...cost, atMost: 1000 },
+      { ...cost, atLeast: 1 },
+    ],
+  };
+  const step = { ...challengeOf('attempts'), challenge };
+  const set = { 'architecture.strategy': 'debate' };
+  const met = async (changes: Solution) => (await check(step, changes)).goals.map(({ isMet }) => isMet);
+  expect(await met({})).toEqual([true, true]);
+  expect(await met({ set })).toEqual([false, true]);
+
+  const runners: Runners = {
+    findAdjustments: async () => ({}),
+    meetsGoals: async (checked) => (await check({ ...step, challenge: checked }, { set })).isSolved,
+    passesCheck: async () => false,
+  };
+  const verify = (revision: number) =>
+    verifySolution(step, { solution: { set, actions: [] } }, revision, runners, new AbortController().signal);
+  expect(await verify(8)).toEqual({ outcome: 'verified' });
+  expect(await verify(MODEL_REVISION)).toEqual({ outcome: 'failed' });
 });
 
 it('keeps the faults of a step after Reset, without counting them as actions', () => {

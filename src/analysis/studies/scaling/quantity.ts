@@ -4,8 +4,8 @@
  */
 import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import { meanOf } from '../../statistics/interval.ts';
-import type { Sample } from '../sweep/sweep.ts';
-import { leftOutOfTraffic, readLeftOut, type Served, SHARES_OF_WORK } from '../../statistics/leftOut.ts';
+import type { Sample, SweepMetric } from '../sweep/sweep.ts';
+import { readLeftOut, type Served } from '../../statistics/leftOut.ts';
 
 type Derivation = Omit<Quantity, 'label' | 'unit'>;
 
@@ -30,7 +30,7 @@ export interface MeasuredSample extends Sample, Served {
 const leftOutOf = (
   { leavesOut }: Pick<ScalingMeasure, 'leavesOut'>,
   { means }: Pick<Sample, 'means'>,
-): Served['leftOut'] => readLeftOut(leavesOut, (id) => means[id] ?? Number.NaN);
+): Served['leftOut'] => readLeftOut(leavesOut, (id) => means[id]);
 
 /**
  * A curve's samples with what another quantity of them leaves out. Where the runs did not record its own share, the
@@ -38,13 +38,15 @@ const leftOutOf = (
  */
 export function samplesOfQuantity(
   quantity: { metric: string } & Pick<ScalingMeasure, 'leavesOut'>,
-  measure: Pick<ScalingMeasure, 'metric'>,
+  { measure, plan }: { measure: Pick<ScalingMeasure, 'metric'>; plan: { metrics: readonly SweepMetric[] } },
   samples: readonly MeasuredSample[],
 ): MeasuredSample[] {
-  const own = quantity.leavesOut ?? leftOutOfTraffic(quantity.metric);
-  const shares = own ? [own, SHARES_OF_WORK.find(({ metric }) => metric === measure.metric)] : [];
+  const describe = (metric: string): SweepMetric | undefined => plan.metrics.find(({ id }) => id === metric);
+  const own = quantity.leavesOut ?? describe(quantity.metric)?.fallsWith;
+  const share = describe(measure.metric)?.shareOfWork;
+  const shares = [own, own && share && { ...own, metric: measure.metric, isServed: share === 'served' }];
   return samples.map((sample) => {
-    const leavesOut = shares.find((share) => share && share.metric in sample.means);
+    const leavesOut = shares.find((one) => one && one.metric in sample.means);
     return leavesOut ? { ...sample, leftOut: leftOutOf({ leavesOut }, sample) } : sample;
   });
 }

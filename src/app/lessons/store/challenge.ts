@@ -1,4 +1,5 @@
 /** Checks a learner's attempt at a lesson's challenge: simulates it to the deadline and compares it with the goals. */
+import { isLowerBound, readLeftOut, type Served } from '../../../analysis/statistics/leftOut.ts';
 import type { PlaygroundDocument, RunSpec } from '../../../content/schema/document.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { MetricSeries } from '../../../engine/contract/session.ts';
@@ -24,9 +25,14 @@ export interface Attempt extends RunSpec {
   actions: readonly Command[];
 }
 
+export interface CheckedChallenge extends Challenge {
+  /** A metric that is only a lower bound is taken for the whole value. */
+  acceptsLowerBounds?: boolean;
+}
+
 export interface ChallengeResult {
-  /** In the order of the goals. NaN, for a metric without a value, meets no goal. */
-  goals: { value: number; isMet: boolean }[];
+  /** In the order of the goals. NaN, for a metric without a value, meets no goal. Only a lower bound has `leftOut`. */
+  goals: ({ value: number; isMet: boolean } & Served)[];
   /** What is wrong with the learner's actions, if anything. */
   problem?: string;
   isSolved: boolean;
@@ -79,7 +85,7 @@ function findForbiddenAction({ goals }: Challenge, { actions }: Attempt): string
 
 /** Advances `run`, a new run of the attempt, to the challenge's deadline and compares it with the goals. */
 export async function checkChallenge(
-  challenge: Challenge,
+  challenge: CheckedChallenge,
   attempt: Attempt,
   run: Pick<SeriesRun, 'extend'>,
   catalog: Catalog,
@@ -105,7 +111,12 @@ export async function checkChallenge(
 
   const goals = challenge.goals.map((goal) => {
     const value = measure(goal);
-    return { value, isMet: meetsGoal(goal, value) };
+    const metric =
+      goal.kind === 'metric' ? snapshots.get(seconds)?.metrics.find(({ id }) => id === goal.id) : undefined;
+    const leftOut = readLeftOut(metric?.leavesOut, (id) => metricAt(id, seconds));
+    const isMet = meetsGoal(goal, value);
+    if (!isLowerBound({ leftOut }) || challenge.acceptsLowerBounds) return { value, isMet };
+    return { value, isMet: isMet && goal.atMost === undefined, leftOut };
   });
   const problem = findForbiddenAction(challenge, attempt);
   const isSolved = problem === undefined && goals.every(({ isMet }) => isMet);

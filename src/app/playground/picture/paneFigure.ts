@@ -16,7 +16,7 @@ import { capitalize, formatFigure, formatTime, isPlural } from '../../../documen
 import { formatQuantity } from '../../common/format.ts';
 import { describeSpan } from '../../views/charts/draw/span.ts';
 import type { HeaderFigure } from '../../views/drawing/LargeFigure.tsx';
-import { noteLeftOut } from '../../../analysis/statistics/leftOut.ts';
+import { markBound, noteLeftOut, readLeftOut } from '../../../analysis/statistics/leftOut.ts';
 
 /** A figure has a trend if it moves one way between these shares of the time, by more than this share of itself. */
 const TREND_TIMES = [0.6, 0.8, 1];
@@ -49,11 +49,16 @@ export const describeBeside = (
   metrics: readonly MetricInfo[],
   read: (id: string) => number | undefined,
 ): HeaderFigure['beside'] =>
-  metrics.flatMap(({ id, label, unit, help }) => {
+  metrics.flatMap(({ id, label, unit, help, leavesOut }) => {
     const value = read(id);
+    const leftOut = readLeftOut(leavesOut, read);
     return value === undefined
       ? []
-      : { label: display?.labels?.[id] ?? label, value: formatQuantity(value, unit, 2), help };
+      : {
+          label: display?.labels?.[id] ?? label,
+          value: markBound(formatQuantity(value, unit, 2), { leftOut }),
+          help,
+        };
   });
 
 /** "1 entry lost", "1 committed command". A longer name stays as it is, since its verb may have to agree. */
@@ -211,7 +216,8 @@ export function describePaneFigure(
   const measure = `${words.filter(Boolean).join(' ')}${leftOut ? `, but ${leftOut}` : ''}`;
   return {
     absence: isMissing ? `${name}: ${reason}${hasBefore ? ` (${before})` : ''}` : undefined,
-    value: formatFigure(isDown || isCatchingUp ? NaN : figure.value, unit),
+    value:
+      isMissing || isCatchingUp ? formatFigure(NaN, unit) : markBound(formatFigure(figure.value, unit), set),
     measure,
     title: isMissing || leftOut ? undefined : capitalize(measure),
     method: method.filter(Boolean).join(', '),

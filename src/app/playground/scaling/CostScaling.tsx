@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import {
   describeAtEqualCost,
   describeBestValue,
+  labelCostAxis,
   withCosts,
 } from '../../../analysis/studies/scaling/costCurves.ts';
 import { countRuns } from '../../../analysis/studies/scaling/curve.ts';
@@ -28,7 +29,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
   const subject = roughen(subjectOf(shown.scaling));
   const { axes } = presentationFor(settings, measure);
   const curves = shown.curves
-    .map((curve) => ({ ...curve, points: withCosts(curve, cost.id) }))
+    .map((curve) => ({ ...curve, points: withCosts(curve, cost) }))
     .filter(({ points }) => points.length > 0);
   const costs = curves.flatMap(({ points }) => points.map((point) => point.cost));
   const formatCost = (value: number): string => formatAmong(value, cost.unit, costs, 2);
@@ -51,7 +52,7 @@ export function CostScaling({ scaling, cost }: { scaling: Scaling; cost: SweepMe
       <div className="scaling-charts" aria-busy={!isDrawn}>
         {curves.length > 0 && (
           <Chart
-            x={{ label: cost.label, unit: cost.unit, log: isLogX(axes) }}
+            x={{ label: labelCostAxis(cost.label, curves), unit: cost.unit, log: isLogX(axes) }}
             y={{
               label: measure.label,
               unit: measure.unit,

@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { isLowerBound } from '../../../analysis/statistics/leftOut.ts';
 import type { Quantity, ScalingMeasure } from '../../../engine/contract/scaling.ts';
 import {
   type MeasuredSample,
@@ -24,15 +25,17 @@ interface QuantityChartProps {
 export function QuantityChart({ quantity, designs, x, stack, caption }: QuantityChartProps): ReactNode {
   const series = designs
     .flatMap(({ label, colour, samples, variant }) => {
-      const read = samplesOfQuantity(quantity, variant.measure, samples);
+      const read = samplesOfQuantity(quantity, variant, samples);
       const lineOf = (some: readonly MeasuredSample[]) =>
         ({
           mark: 'line+points',
           x: some.map(({ at }) => at ?? 0),
           y: some.map((sample) => meanOfQuantity(quantity, sample)),
         }) as const;
+      // Without a declaration of its own, the quantity has the samples' mark, which is that of the measure.
+      const isBound = quantity.leavesOut !== undefined && read.some(isLowerBound);
       return [
-        { ...lineOf(soundSamples(read)), label, colour },
+        { ...lineOf(soundSamples(read)), label: isBound ? `${label}, at least` : label, colour },
         { ...lineOf(failingSamples(read)), label: `${label}, with failures`, colour: 'muted' },
       ] satisfies ChartSeries[];
     })

@@ -1,6 +1,8 @@
 import type { WorldMetric } from '../../contract/metric.ts';
 import { percent, ratio } from '../../math/ratio.ts';
 
+const fallsWith = { metric: 'environment.unserved', clause: 'of the work is not done' };
+
 /** The metrics that every simulation has, in display order. */
 export const metrics: readonly WorldMetric[] = [
   {
@@ -21,6 +23,7 @@ export const metrics: readonly WorldMetric[] = [
     better: 'less',
     primary: true,
     cumulative: true,
+    fallsWith,
     read: ({ transport }) => transport.sent,
   },
   {
@@ -75,6 +78,7 @@ export const metrics: readonly WorldMetric[] = [
     kind: 'cost',
     better: 'less',
     cumulative: true,
+    fallsWith,
     read: ({ transport }) => transport.bytes,
   },
   {
@@ -83,6 +87,7 @@ export const metrics: readonly WorldMetric[] = [
     unit: '',
     help: 'Total messages sent by the busiest agent.',
     better: 'less',
+    fallsWith,
     read({ transport: { sentBy } }) {
       let max = 0;
       for (let agent = 0; agent < sentBy.length; agent++) if (sentBy[agent] > max) max = sentBy[agent];

@@ -1,4 +1,5 @@
 /** What the rules for a reason share: the runs of the two designs, and the means to run both again. */
+import { markBound } from '../../../analysis/statistics/leftOut.ts';
 import { meanOf } from '../../../analysis/statistics/interval.ts';
 import type { MeasuredSample } from '../../../analysis/studies/scaling/quantity.ts';
 import { say, type Wording } from '../../../content/examples/finding.ts';
@@ -134,7 +135,7 @@ export function closesGap({ runs, rules }: Gap, without: Pair<Runs>, share: numb
 export function formatFigures([behind, ahead]: Pair<Runs>): Pair<string> {
   const { unit } = behind.point.measure;
   const means = [behind.mean, ahead.mean];
-  return [formatPlotted(behind.mean, unit, means), formatPlotted(ahead.mean, unit, means)];
+  return [markBound(formatPlotted(behind.mean, unit, means), behind), formatPlotted(ahead.mean, unit, means)];
 }
 
 /** "it has 97%, against 91% for Grid". */

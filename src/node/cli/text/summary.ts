@@ -2,12 +2,14 @@
  * The text that the command line prints at the end of a study. A cell is one design at one set of parameter values,
  * and a row is one run of a cell with one seed. `summarizeStudy` is the entry point.
  */
+import { markBound } from '../../../analysis/statistics/leftOut.ts';
 import {
   declaredDirection,
   hasMetric,
   metricsOf,
   resolveMetricId,
 } from '../../../analysis/studies/metrics.ts';
+import { leftOutOfRows } from '../../../analysis/studies/leftOut.ts';
 import { plan, sampleCells, scenarioOf } from '../../../analysis/studies/plan.ts';
 import type { Cell, Row, Study } from '../../../analysis/studies/study.ts';
 import { formatFixed } from '../../../engine/contract/format.ts';
@@ -83,7 +85,11 @@ export function summarizeStudy(study: Study, rows: readonly Row[], labels: Desig
     designLabel(cell.design),
     String(group.length),
     countEnds(group),
-    ...study.measure.map((name) => formatMean(group, name, binaryMetrics.includes(name))),
+    ...study.measure.map((name) =>
+      markBound(formatMean(group, name, binaryMetrics.includes(name)), {
+        leftOut: leftOutOfRows(study, name, group),
+      }),
+    ),
   ]);
   const table = formatColumns([[...paths, 'design', 'seeds', 'ended', ...study.measure], ...lines]);
   const points = groups.map(({ group }) => pointOf(study, group, binaryMetrics));

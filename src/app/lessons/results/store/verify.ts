@@ -7,12 +7,14 @@ import type { Choice } from '../../../../engine/contract/scenario.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { formatQuantity } from '../../../common/format.ts';
 import type { ChoiceRule } from '../../store/adjustments.ts';
-import type { Attempt, Start } from '../../store/challenge.ts';
+import type { Attempt, CheckedChallenge, Start } from '../../store/challenge.ts';
 import { allowedSettings, applyChanges, type Changes } from '../../store/changes.ts';
 import type { StepWork } from '../../store/progress.ts';
 import type { Verification } from './grades.ts';
 
 const TIME_LIMIT_SECONDS = 60;
+/** Up to this revision of the models, a lower bound could meet any goal, and such a solution keeps its mark. */
+const LAST_REVISION_WITHOUT_BOUNDS = 8;
 
 export interface Runners {
   findAdjustments(
@@ -21,7 +23,7 @@ export interface Runners {
     set: Changes['set'],
     rule: ChoiceRule,
   ): Promise<Changes['set']>;
-  meetsGoals(challenge: Challenge, attempt: Attempt, signal: AbortSignal): Promise<boolean>;
+  meetsGoals(challenge: CheckedChallenge, attempt: Attempt, signal: AbortSignal): Promise<boolean>;
   passesCheck(start: PlaygroundDocument, program: Choice, signal: AbortSignal): Promise<boolean>;
 }
 
@@ -60,7 +62,8 @@ export async function verifySolution(
       const adjustments = await explainSettings(others, (rule) =>
         findAdjustments(challenge, playground, allowed, rule),
       );
-      isSolved = await meetsGoals(challenge, applyChanges(step, playground, solution, adjustments), signal);
+      const checked = { ...challenge, acceptsLowerBounds: modelRevision <= LAST_REVISION_WITHOUT_BOUNDS };
+      isSolved = await meetsGoals(checked, applyChanges(step, playground, solution, adjustments), signal);
     } else if (playground && exercise && program) isSolved = await passesCheck(playground, program, signal);
     else return notVerified('The file does not hold the solution.');
     if (isSolved) return { outcome: 'verified' };

@@ -1,5 +1,6 @@
 /** A run's figures on the stage, which is the animated picture of a team: its score, its cost and its river. */
 import { sum } from 'd3';
+import { markBound, readLeftOut } from '../../../../analysis/statistics/leftOut.ts';
 import { readFigureSet } from '../../../../findings/runs/figureSet.ts';
 import type { Snapshot } from '../../../../findings/runs/snapshot.ts';
 import { formatCount, formatNumber, formatQuantity, formatReading } from '../../../common/format.ts';
@@ -89,7 +90,7 @@ function readCost(
   const read: ReadMetric = shown ? (chart) => shown.scores?.runs.at(run)?.means?.[chart] ?? NaN : readLive;
   const value = read(id);
   return {
-    value: formatValue(id, value, unit),
+    value: markBound(formatValue(id, value, unit), { leftOut: readLeftOut(metric.leavesOut, read) }),
     measure: nounOf(id, short),
     method: id === TOKENS && read(TOKEN_PARTS[0].metrics[0]) > 0 ? `${help} ${describeTokens(read)}` : help,
     isStale: shown?.isStale ?? snapshot.read(run, id).isStale,

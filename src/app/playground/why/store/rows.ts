@@ -7,7 +7,12 @@ import type { Remedies } from '../../../../findings/why/remedies.ts';
 import { countFinished, isComplete, type Trial, type TrialSetup } from '../../../../findings/why/trials.ts';
 import type { CsvCell } from '../../../../input/csv.ts';
 import { formatMean } from '../../scaling/draw/curveMarks.ts';
-import { needsLeftOut, noteLeftOut, wordLeftOut } from '../../../../analysis/statistics/leftOut.ts';
+import {
+  markBound,
+  needsLeftOut,
+  noteLeftOut,
+  wordLeftOut,
+} from '../../../../analysis/statistics/leftOut.ts';
 import { compareMeans } from '../../../../analysis/statistics/outcomes.ts';
 
 type Basis = Ranking['basis'];
@@ -106,7 +111,7 @@ function formatTrial(trial: Trial, basis: Basis, { measure, isRunLength }: Measu
   if (basis === 'finished') return formatFinished(trial);
   const amount = amountOf(trial, basis);
   if (amount === undefined) return 'no result';
-  return isRunLength?.(amount) ? 'whole run' : formatMean(amount, measure.unit);
+  return isRunLength?.(amount) ? 'whole run' : markBound(formatMean(amount, measure.unit), trial);
 }
 
 function chooseTone(row: TrialRow, setup: Measured): RowReading['tone'] {

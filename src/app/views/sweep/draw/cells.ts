@@ -130,7 +130,7 @@ function labelRegion(map: DesignMap, palette: Palette, cells: readonly MapCell[]
     title: map.designs[verdict.line].label,
     detail:
       largest &&
-      `${map.mixesGuarantees ? `${map.measure.label}: ` : ''}up to ${formatLead(map, largest)} ${nameAdvantage(map)}`,
+      `${map.mixesGuarantees ? `${map.measure.label}: ` : ''}${largest.isAtLeast ? 'in places over' : 'up to'} ${formatLead(map, largest)} ${nameAdvantage(map)}`,
     colour: mix(own, palette.ink, LABEL_INK),
     swatch: tinted(palette, own, LEAD_TINTS[1]),
   };

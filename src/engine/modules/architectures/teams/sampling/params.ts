@@ -19,13 +19,6 @@ export const params = {
         unless: [{ key: 'agents', is: [1, 2, 3, 4] }],
         isUnranked: true,
       },
-      {
-        lists: ['architecture.strategy'],
-        text: 'A reply’s price is not known',
-        when: [{ key: 'architecture.strategy', is: ['debate'] }],
-        measure: 'cost-per-task',
-        isUnranked: true,
-      },
     ],
     isDesign: true,
     words: 'majority vote, early stopping, best of n, verifier, cascade, routing',

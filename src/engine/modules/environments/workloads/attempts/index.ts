@@ -83,6 +83,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
       solved: 0,
       found: 0,
       calls: 0,
+      replies: 0,
       cost: 0,
       seconds: 0,
       longestSeconds: 0,
@@ -102,6 +103,7 @@ export const attempts = defineEnvironment<typeof params, AttemptsState>({
     state.solved += Number(right);
     state.found += Number(right || (made?.isFound ?? false));
     state.calls += made?.calls ?? 0;
+    if (made?.count !== undefined) state.replies += made.calls - made.count;
     state.cost += made?.cost ?? 0;
     const seconds = host.now - state.arrivedAt;
     state.arrivedAt = Infinity;

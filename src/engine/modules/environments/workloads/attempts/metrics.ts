@@ -14,6 +14,8 @@ export interface Totals {
   /** Tasks on which at least one attempt was correct. */
   found: number;
   calls: number;
+  /** The calls that were replies in a debate. */
+  replies: number;
   /** In cents. */
   cost: number;
   /** Of the tasks that were handed in: their total time, and the longest. */
@@ -49,7 +51,7 @@ const share = (part: (totals: Totals, due: number) => number) => ({
 });
 
 /** A total, divided among the tasks that were handed in. */
-const perTask = (kind: 'time' | 'cost', total: 'cost' | 'calls' | 'seconds') => ({
+const perTask = (kind: 'time' | 'cost', total: 'cost' | 'calls' | 'replies' | 'seconds') => ({
   kind,
   leavesOut: UNFINISHED_TASKS,
   count: ({ handedIn }: Totals) => handedIn,
@@ -99,6 +101,10 @@ export const metrics: readonly Metric<Totals, Values>[] = [
     better: 'less',
     primary: true,
     ...perTask('cost', 'cost'),
+    leavesOut: {
+      ...UNFINISHED_TASKS,
+      lowerBound: { metric: 'replies', reason: 'a reply’s price is not known' },
+    },
   },
   {
     id: 'calls',
@@ -107,6 +113,14 @@ export const metrics: readonly Metric<Totals, Values>[] = [
     help: 'Mean number of attempts and debate replies per finished task.',
     better: 'less',
     ...perTask('cost', 'calls'),
+  },
+  {
+    id: 'replies',
+    label: 'Debate replies per task',
+    unit: '',
+    help: 'Mean number of model calls per finished task that were replies in a debate.',
+    better: 'less',
+    ...perTask('cost', 'replies'),
   },
   {
     id: 'seconds',

@@ -60,6 +60,7 @@ export const metrics: readonly Metric<FactsState, Values>[] = [
     unit: '%',
     help: 'Percentage of all agents, including crashed ones, that have the latest update.',
     better: 'more',
+    shareOfWork: 'served',
     primary: true,
     read: ({ newestSlot }, { items, n }) => (newestSlot < 0 ? 0 : (100 * items.reached[newestSlot]) / n),
   },

@@ -134,6 +134,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     unit: '%',
     help: 'Percentage of answered or overdue requests with a successful, on-time response.',
     better: 'more',
+    shareOfWork: 'served',
     primary: true,
     countsOverdue: true,
     count: countDue,
@@ -153,6 +154,7 @@ export const requestMetrics: readonly Metric<RequestState, Values>[] = [
     unit: '%',
     help: 'Percentage of answered or overdue requests without a successful, on-time response.',
     better: 'less',
+    shareOfWork: 'unserved',
     countsOverdue: true,
     count: countDue,
     read: (state, host, values) =>
