@@ -9,7 +9,7 @@ import { normalizeScenario } from '../../input/scenario.ts';
 import { difference, type Estimate, estimate, meanOf } from '../../analysis/statistics/interval.ts';
 import { type Holds, holds } from '../../analysis/studies/findings/holds.ts';
 import { type Effect, effectsOf, walksWithin } from '../../analysis/studies/findings/morris.ts';
-import { isFirstDesign, type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
+import { type Part, partsOf, partsStudy } from '../../analysis/studies/findings/parts.ts';
 import { type Ranges, rowsAt, settingsWithin } from '../../analysis/studies/findings/settings.ts';
 import { declaredDirection } from '../../analysis/studies/metrics.ts';
 import { patched, valueAt } from '../../analysis/studies/patched.ts';
@@ -134,7 +134,7 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
   const ablations = partsStudy(scenario, pair);
   const { header, rows } = await runStudy(
     { designs: ablations.designs, vary: {}, seeds },
-    (design) => names[isFirstDesign(design) ? 0 : 1],
+    (design) => names[ablations.origins[design]],
   );
   const unablated = selectUnablated(rows, ablations.mechanisms.length);
   const [first, second] = unablated.map((own) => own.map(({ measures }) => measures[measure]));

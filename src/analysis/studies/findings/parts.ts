@@ -19,6 +19,8 @@ export interface Parts {
   mechanisms: readonly Mechanism[];
   /** The study's designs, named as `partsOf` expects. */
   designs: Record<string, ByPath>;
+  /** By name, which of the two compared designs each of those is a variation of. */
+  origins: Record<string, 0 | 1>;
 }
 
 /** One mechanism's contribution to the difference between two designs. */
@@ -29,9 +31,6 @@ export interface Part extends Interval {
 }
 
 const designName = (side: 'first' | 'second', subset: number): string => `${side} ${subset}`;
-
-/** Whether a design of the ablation is a variation of the first of the two that are compared. */
-export const isFirstDesign = (name: string): boolean => name.startsWith('first ');
 
 /** The settings that switch a mechanism off, except those that the scenario lacks or already has. */
 function switchesFor(scenario: unknown, { off }: Mechanism): [path: string, value: Value][] {
@@ -48,21 +47,24 @@ export function partsStudy(
   mechanisms: readonly Mechanism[] = known,
 ): Parts {
   const sides = [
-    { side: 'first', patch: first, complete: completeScenario(patched(scenario, first)) },
-    { side: 'second', patch: second, complete: completeScenario(patched(scenario, second)) },
+    { side: 'first', origin: 0, patch: first, complete: completeScenario(patched(scenario, first)) },
+    { side: 'second', origin: 1, patch: second, complete: completeScenario(patched(scenario, second)) },
   ] as const;
   const isActive = (mechanism: Mechanism): boolean =>
     sides.some(({ complete }) => switchesFor(complete, mechanism).length > 0);
   const used = mechanisms.filter(isActive).slice(0, MAX_MECHANISMS);
-  const designs: Record<string, ByPath> = {};
+  const designs: Parts['designs'] = {};
+  const origins: Parts['origins'] = {};
   for (let subset = 0; subset < 2 ** used.length; subset++) {
     const switchedOff = used.filter((_, k) => (subset & (1 << k)) === 0);
-    for (const { side, patch, complete } of sides) {
+    for (const { side, origin, patch, complete } of sides) {
       const switches = switchedOff.flatMap((mechanism) => switchesFor(complete, mechanism));
-      designs[designName(side, subset)] = { ...patch, ...Object.fromEntries(switches) };
+      const name = designName(side, subset);
+      designs[name] = { ...patch, ...Object.fromEntries(switches) };
+      origins[name] = origin;
     }
   }
-  return { mechanisms: used, designs };
+  return { mechanisms: used, designs, origins };
 }
 
 /** One seed's value of the measure, by the name of the design. */
