@@ -12,6 +12,4 @@ export function withTimeout<T>(request: Promise<T>): Promise<T> {
 
 /** Resolves once the next frame has been painted. */
 export const afterPaint = (): Promise<void> =>
-  typeof requestAnimationFrame === 'undefined'
-    ? delay(0)
-    : new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+  new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));

@@ -17,7 +17,7 @@ function runAll(tasks: Set<Task>, now: number): void {
 }
 
 function requestFrame(): void {
-  if (isRequested || typeof requestAnimationFrame === 'undefined') return;
+  if (isRequested) return;
   isRequested = true;
   // Two callbacks, because React renders in the microtasks between them.
   requestAnimationFrame((now) => runAll(ticks, now));

@@ -340,7 +340,7 @@ export class PlaybackClock {
   }
 
   private requestFrame(): void {
-    if (this.frameRequested || typeof requestAnimationFrame === 'undefined') return;
+    if (this.frameRequested) return;
     this.frameRequested = true;
     requestTick((now) => {
       const seconds = Math.min(MAX_FRAME, (now - (this.lastFrameAt ?? now)) / 1000);

@@ -1,6 +1,9 @@
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { requestPaint, requestTick } from '../../../src/app/common/frame.ts';
 
+// An earlier test file may have left the shared frame pending.
+vi.hoisted(() => vi.resetModules());
+
 const requested: FrameRequestCallback[] = [];
 
 /** As a browser does, it runs microtasks after each callback, and goes on after one that throws. */

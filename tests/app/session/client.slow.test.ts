@@ -200,15 +200,14 @@ describe('the playback clock', () => {
     expect(clock.time).toBe(0.02);
   });
 
-  it('draws fewer frames for as long as a simulation holds it back, and none once paused', () => {
+  it('draws fewer frames for as long as a simulation holds it back, and none once paused', async () => {
     const requested: FrameRequestCallback[] = [];
     vi.stubGlobal('requestAnimationFrame', (callback: FrameRequestCallback) => requested.push(callback));
-    onTestFinished(() => {
-      vi.unstubAllGlobals();
-      // All clocks share the frame, so the next test must not find it pending.
-      for (const callback of requested) callback(0);
-    });
-    const clock = new PlaybackClock();
+    onTestFinished(() => void vi.unstubAllGlobals());
+    // All clocks share one frame, which those of the other tests have left pending.
+    vi.resetModules();
+    const fresh = await import('../../../src/app/session/clock.ts').finally(() => vi.resetModules());
+    const clock = new fresh.PlaybackClock();
     const run = new RecordedRun(record(raft, [], 20));
     let [now, frames] = [0, 0];
     clock.onFrame(() => frames++);

@@ -35,6 +35,9 @@ const ruler = {
 export async function importWithFixedFont<T>(load: () => Promise<T>): Promise<T> {
   vi.resetModules();
   vi.stubGlobal('document', { createElement: () => ({ getContext: () => ruler }) });
-  await import('../../../src/app/views/drawing/draw/text.ts').finally(() => vi.unstubAllGlobals());
+  const { textWidth } = await import('../../../src/app/views/drawing/draw/text.ts');
+  // The module keeps the ruler of its first measurement.
+  textWidth(' ');
+  vi.unstubAllGlobals();
   return load().finally(() => vi.resetModules());
 }

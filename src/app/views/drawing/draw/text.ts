@@ -2,11 +2,9 @@ import { FONT_FAMILY, SERIF_FAMILY } from './palette.ts';
 import { FONT_SIZE, type Font } from './surface.ts';
 
 const MAX_CACHED_WIDTHS = 5000;
-/** Mean width of a character in ems, used where there is no canvas to measure with. */
-const MEAN_CHARACTER_WIDTH = 0.55;
 
 const widths = new Map<string, number>();
-const ruler = typeof document === 'undefined' ? null : document.createElement('canvas').getContext('2d');
+let ruler: CanvasRenderingContext2D | null = null;
 
 /** A glyph such as "×" or "✓" is a mark, which shrinks with its tile. Letters and digits are type. */
 export const isType = (text: string): boolean => /[\p{L}\p{N}]/u.test(text);
@@ -26,11 +24,12 @@ export const clearTextWidths = (): void => widths.clear();
 
 export function textWidth(text: string, font: Font = {}): number {
   const size = typeSize(text, font);
-  if (!ruler) return text.length * MEAN_CHARACTER_WIDTH * size;
   const key = `${size} ${font.bold} ${font.serif} ${text}`;
   let width = widths.get(key);
   if (width === undefined) {
     if (widths.size > MAX_CACHED_WIDTHS) widths.clear();
+    ruler ??= document.createElement('canvas').getContext('2d');
+    if (!ruler) throw new Error('The browser gives no canvas with which to measure text.');
     ruler.font = cssFont({ ...font, size });
     width = ruler.measureText(text).width;
     widths.set(key, width);
