@@ -1,8 +1,9 @@
 /** Reads what a document's finished curves show, as data: each line's shape, who leads, and where that changes. */
+import { compareOutcomes, type Result } from '../analysis/statistics/outcomes.ts';
 import type { ScalingCurve } from '../analysis/studies/scaling/curve.ts';
 import type { MeasuredSample } from '../analysis/studies/scaling/quantity.ts';
 import type { DesignPoint, DesignResult, Finding, Lead, Standing } from '../content/examples/finding.ts';
-import { judgeCurves, resultAt } from './curves/reading.ts';
+import { judgeCurves, outcomesAt, resultAt } from './curves/reading.ts';
 import { isBetter, type Rules } from './judge.ts';
 import { findShapeOfRuns } from './shape.ts';
 
@@ -12,6 +13,8 @@ export interface Line
     Pick<DesignResult, 'label' | 'standIn' | 'isNamedBySetting' | 'colourIndex' | 'setting'> {
   /** The means of further metrics, against which causes are checked, and the work that each point leaves out. */
   samples: readonly Pick<MeasuredSample, 'at' | 'means' | 'leftOut'>[];
+  /** Where its run's dot is. Default: at the visitor's value of the axis. */
+  dotAt?: number;
 }
 
 function findLeads(standings: readonly Standing[]): Lead[] {
@@ -33,6 +36,8 @@ export function readFinding(lines: readonly Line[], rules: Rules, present: numbe
       metric: (id) => line.samples.find((sample) => sample.at === at)?.means[id] ?? NaN,
     });
     const points = line.points.map(({ n, mean }) => pointAt(n, mean));
+    const { dotAt = present } = line;
+    const resultOf = (other: DesignResult, at: number): Result => resultAt(lines[designs.indexOf(other)], at);
     return {
       label: line.label,
       standIn: line.standIn,
@@ -40,10 +45,11 @@ export function readFinding(lines: readonly Line[], rules: Rules, present: numbe
       colourIndex: line.colourIndex,
       setting: line.setting,
       points,
-      now: points.find(({ at }) => at === present) ?? pointAt(present, NaN),
+      now: points.find(({ at }) => at === dotAt) ?? pointAt(dotAt, NaN),
+      outcomes: outcomesAt(line, dotAt),
       shape: findShapeOfRuns(line, rules),
-      beats: (other, at = present) =>
-        isBetter(resultAt(line, at), resultAt(lines[designs.indexOf(other)], at), rules),
+      compare: (other) => compareOutcomes(resultAt(line, dotAt), resultOf(other, other.now.at), rules),
+      beats: (other, at) => isBetter(resultAt(line, at ?? dotAt), resultOf(other, at ?? other.now.at), rules),
     };
   });
   const standings = (lines.at(0)?.points ?? []).flatMap(({ n: at }): Standing[] => {

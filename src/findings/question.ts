@@ -10,6 +10,7 @@ import { showsCurve } from '../document/presentation.ts';
 import { MAX_OPTIONS } from '../teaching/lessons/lesson.ts';
 import { type SimulatedCurve, simulatedCurves, subjectOf } from './curves/reading.ts';
 import { placeRuns, scoreCurves } from './curves/scores.ts';
+import { dotStudies } from './dots.ts';
 import { wordPlace } from './general/names.ts';
 import { findingOf } from './general/readFacts.ts';
 import { canState, type HeadlineRunner, type RunHeadline } from './headline.ts';
@@ -69,10 +70,13 @@ export async function findQuestion(
   const setup = withFurtherValues(await runner.setUp(document));
   const places = canState(setup) ? placeRuns(setup) : undefined;
   if (!places) return ofSentence;
-  const curves = simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'curve'));
+  const isOneLine = places.every(({ line }) => line === places[0].line);
+  // Only a shape needs more points than the headline did.
+  const dots = isOneLine ? undefined : dotStudies(setup);
+  const curves = simulatedCurves(setup, await runner.measure(dots ?? scalingStudies(setup), 'curve'));
   const preferred = askOwnQuestion(setup, curves) ?? ofSentence;
   if (preferred) return preferred;
-  if (places.every(({ line }) => line === places[0].line)) return askShape(setup, curves);
+  if (isOneLine) return askShape(setup, curves);
   // The headers of a sentence's runs show its scores, which need not be those of the curves.
   if (!readsCurves(catalog, document)) return undefined;
   const [{ at }] = places;

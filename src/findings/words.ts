@@ -1,4 +1,4 @@
-/** Takes a document's final curves to its finding and its words. Run, Scaling, Compare and Present all show these. */
+/** Takes a document's final curves to its finding and its words. Run, Scaling, Compare and Present show these. */
 import type { ExampleAnswer } from '../content/examples/answer.ts';
 import {
   type CardFinding,
@@ -10,32 +10,23 @@ import {
 } from '../content/examples/finding.ts';
 import type { Question } from '../content/examples/question.ts';
 import { runsOf } from '../document/designs.ts';
+import { formatPlotted, formatTime, keepTogether } from '../document/format.ts';
 import { contrastOf } from '../document/givenLabels.ts';
 import { lineupOf } from '../document/lineup.ts';
 import { locateSelected } from '../document/selectedRun.ts';
 import type { AnswerCurve } from './answer.ts';
+import { cutToDots, planDots } from './dots.ts';
 import { wordContest } from './general/contestWords.ts';
 import { wordGeneral } from './general/headline.ts';
-import type { ScalingSetup } from './points/setup.ts';
+import { isOwnExperiment, type ScalingSetup } from './points/setup.ts';
 import { findDrawnRow } from './points/variants.ts';
 import { findingOf, readFacts } from './general/readFacts.ts';
 import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
-import { haveUnequalSizes, meanAt, resultAt, type SimulatedCurve } from './curves/reading.ts';
+import { haveUnequalSizes, meanAt, onlyAt, resultAt, type SimulatedCurve } from './curves/reading.ts';
 import { markSimulated } from './curves/realTeams.ts';
 import { needsLeftOut } from '../analysis/statistics/leftOut.ts';
 import { wordFailures } from './general/warnings.ts';
 import { findComparedRow } from '../content/schema/rows.ts';
-
-/** Whether the curves plot what the example does. The user may have chosen another measure, axis or workload. */
-function isOwnExperiment({ original, settings, measure, axis, variants }: ScalingSetup): boolean {
-  const own = original?.view.scaling ?? {};
-  return (
-    measure.id === (own.measure ?? variants[0].plan.measures[0].id) &&
-    axis.path === (own.against ?? measure.against?.path ?? 'agents') &&
-    settings.work === own.work &&
-    settings.better === own.better
-  );
-}
 
 /** Whether the example's runs differ only in their place on the axis, so that one curve stands for all of them. */
 const shareOneCurve = ({ catalog, document, axis, variants, gaps }: ScalingSetup): boolean =>
@@ -61,7 +52,7 @@ interface Card extends ExampleAnswer {
   ordered: readonly SimulatedCurve[];
 }
 
-/** Undefined if the example has no words for these runs or this experiment. A kept run that is only a dot leaves them true. */
+/** Undefined if the example has no words for these whole curves. A kept run that is only a dot leaves them true. */
 function findCard(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
@@ -74,6 +65,7 @@ function findCard(
   const { answer, order } = lineupOf(catalog, repeats.length > 0 ? { ...document, pinned } : document);
   const lacksDesign = curves.length <= (shareOneCurve(setup) ? 0 : pinned.length);
   if (!answer?.[part] || !isOwnExperiment(setup) || lacksDesign) return undefined;
+  if (part === 'word' && answer.reads) return undefined;
   const ordered =
     pinned.length > 0 && curves.length > 1
       ? order.map((run) => curves[run])
@@ -81,16 +73,30 @@ function findCard(
   return { ...answer, ordered };
 }
 
-function cardFindingOf(setup: ScalingSetup, { ordered }: Card): CardFinding {
+function cardFindingOf(setup: ScalingSetup, { ordered, reads }: Card): CardFinding {
+  const { measure, variants, sampling, parameter, axis } = setup;
+  const unitOf = (metric: string): string | undefined =>
+    variants[0].plan.metrics.find(({ id }) => id === metric)?.unit;
+  // A few points show no trend.
+  const described = reads ? ordered.map((curve) => onlyAt(curve, Number(parameter.value))) : ordered;
   const finding = { ...findingOf(setup, ordered), hasOtherSettings: hasStrongChanges(setup, ordered) };
   return {
     ...finding,
+    quote: (point, metric) =>
+      keepTogether(
+        metric
+          ? formatPlotted(point.metric(metric), unitOf(metric))
+          : formatPlotted(point.mean, measure.unit),
+      ),
+    axis: axis.path,
+    duration: keepTogether(formatTime(sampling.seconds, sampling.seconds, 2)),
+    target: sampling.target,
     // Few settings need these words, and a drag should not wait for them.
     get general() {
-      return wordGeneral(readFacts(setup, ordered)).wording;
+      return wordGeneral(readFacts(setup, described)).wording;
     },
     get contest() {
-      const facts = readFacts(setup, ordered);
+      const facts = readFacts(setup, described);
       const { contest } = wordGeneral(facts);
       return contest ? wordContest(facts, contest) : [];
     },
@@ -110,22 +116,34 @@ function withTypedNames({ document, variants }: ScalingSetup, wording?: Wording)
   });
 }
 
+/** An example's words would compare the figures of designs that serve unequal shares, or take a lower bound for a result. */
+const hasImbalance = ({ noLead }: CardFinding): boolean =>
+  noLead?.kind === 'unequal' || noLead?.kind === 'bound';
+
 /** The card's own headline. Undefined if it has no words for these curves. */
 function wordCard(setup: ScalingSetup, card: Card): Wording | undefined {
   const curves = card.ordered;
   const at = Number(setup.parameter.value);
-  // The designs are compared at one size, which must have been run.
-  if (!card.word || !curves.every(({ samples }) => samples.some((one) => one.at === at))) return undefined;
+  const dots = curves.map((curve) => ({ curve, at: curve.dotAt ?? at }));
+  if (!card.word || !dots.every((dot) => dot.curve.samples.some((one) => one.at === dot.at)))
+    return undefined;
   const finding = cardFindingOf(setup, card);
-  // An example's words would compare the figures of designs that serve unequal shares.
-  if (curves.some((curve) => meanAt(curve, at) === undefined) || finding.noLead?.kind === 'unequal')
-    return finding.general;
+  // General words compare the designs at one value of the axis.
+  if (finding.designs.some(({ now }) => Number.isNaN(now.mean)) || hasImbalance(finding))
+    return dots.every((dot) => dot.at === at) ? finding.general : undefined;
   const own = withTypedNames(setup, card.word(finding));
-  if (!own || !needsLeftOut(curves.map((curve) => resultAt(curve, at)))) return own;
+  if (!own || !needsLeftOut(dots.map((dot) => resultAt(dot.curve, dot.at)))) return own;
   const facts = readFacts(setup, curves);
   const failures = wordFailures(facts, facts.designs);
   // An example may have fallen back on the general words, which begin with the failures.
   return failures && plainText(own) !== plainText(finding.general) ? say`${failures} ${own}` : own;
+}
+
+/** The headline of an example whose words read only dots. The `curves` must be final there. */
+export function wordDots(setup: ScalingSetup, curves: readonly SimulatedCurve[]): Wording | undefined {
+  const dots = planDots(setup);
+  const { answer } = lineupOf(setup.catalog, setup.document);
+  return dots && wordCard(setup, { ...answer, ordered: cutToDots(curves, dots) });
 }
 
 /** The headline of final curves, which describes the present settings. `isOwn` says that it is the card's. */
@@ -145,15 +163,17 @@ export function wordFinding(
 }
 
 /** Whether the headline of these curves will be in general words, whatever their shapes. */
-export const hasGeneralWords = (setup: ScalingSetup): boolean =>
-  singlesOutRun(setup) || !lineupOf(setup.catalog, setup.document).answer?.word;
+export function hasGeneralWords(setup: ScalingSetup): boolean {
+  const { word, reads } = lineupOf(setup.catalog, setup.document).answer ?? {};
+  return reads ? !planDots(setup) : singlesOutRun(setup) || !word;
+}
 
 /** What the chart of these curves marks for their headline: the size that it names, and their noise. Nothing until all are final. */
 export function findMarks(
   setup: ScalingSetup,
   curves: readonly SimulatedCurve[],
 ): Pick<AnswerCurve, 'named' | 'showsNoise'> {
-  if (curves.length === 0 || !curves.every(({ isFinal }) => isFinal)) return {};
+  if (curves.length === 0 || !curves.every(({ isFinal }) => isFinal) || planDots(setup)) return {};
   const { phrase } = wordFinding(setup, curves);
   return { named: namedSize(phrase), showsNoise: phrase.some(({ isAboutNoise }) => isAboutNoise) };
 }
@@ -163,7 +183,7 @@ export function askOwnQuestion(setup: ScalingSetup, curves: readonly SimulatedCu
   const card = findCard(setup, curves, 'ask');
   if (!card?.ask || breaksDown(setup, curves)) return undefined;
   const finding = cardFindingOf(setup, card);
-  return finding.hasOtherSettings || finding.noLead?.kind === 'unequal' ? undefined : card.ask(finding);
+  return finding.hasOtherSettings || hasImbalance(finding) ? undefined : card.ask(finding);
 }
 
 /** The card's own answer to “Why?”. It holds under mild changes only, since others can bring other causes. */

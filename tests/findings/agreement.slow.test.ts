@@ -95,7 +95,7 @@ async function readPresentCell(runner: HeadlineRunner, setup: ScalingSetup) {
 }
 
 /** The mean in the current run's row of the first list in Compare, if that list has the curve's measure. */
-async function readPresentRow(runner: HeadlineRunner, setup: ScalingSetup) {
+async function readPresentRow(runner: ReturnType<typeof runnerFor>, setup: ScalingSetup) {
   const { document } = setup;
   const path = listChoices(catalog, document.scenario).at(0)?.path;
   const list = path === undefined ? undefined : setUpRanking(setup, path);

@@ -7,9 +7,8 @@ import { describeHeader } from '../../src/app/playground/picture/scoreFigure.ts'
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import type { Command } from '../../src/engine/contract/command.ts';
 import { simulatedCurves } from '../../src/findings/curves/reading.ts';
-import { atPlaces, placeRuns, scoreCurves } from '../../src/findings/curves/scores.ts';
+import { placeRuns, scoreCurves, studiesAt } from '../../src/findings/curves/scores.ts';
 import { withFurtherValues } from '../../src/findings/points/setup.ts';
-import { scalingStudies } from '../../src/findings/points/studies.ts';
 import { readFigureSet } from '../../src/findings/runs/figureSet.ts';
 import type { Snapshot } from '../../src/findings/runs/snapshot.ts';
 import type { Scores } from '../../src/findings/scores.ts';
@@ -22,12 +21,11 @@ const metricsOf = (snapshot: Snapshot, ...ids: string[]) =>
 
 async function scoresOf(document: PlaygroundDocument): Promise<Scores> {
   const runner = runnerFor(document);
-  const whole = withFurtherValues(await runner.setUp(document));
-  const places = placeRuns(whole)!;
-  const setup = atPlaces(whole, places);
+  const setup = withFurtherValues(await runner.setUp(document));
+  const places = placeRuns(setup)!;
   return scoreCurves(
     setup,
-    simulatedCurves(setup, await runner.measure(scalingStudies(setup), 'point')),
+    simulatedCurves(setup, await runner.measure(studiesAt(setup, places), 'point')),
     places,
   );
 }

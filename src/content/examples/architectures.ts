@@ -1,18 +1,23 @@
 import { defineExamples } from './define.ts';
 import { askRatio } from './question.ts';
 import type { Example } from './example.ts';
-import { contrast, count, inRuns, NOTABLE_FAILURES, numberOf, unlessMissing } from './resultPhrases.ts';
+import { type CardFinding, named, say, type Wording } from './finding.ts';
+import { count } from './resultPhrases.ts';
 import { handoffReview, relayScenario, teamView } from './teamSettings.ts';
+import { contrast } from './verdict.ts';
 
-const compareLatency = unlessMissing(
-  'environment.sojourn',
-  'Requests do not finish',
-  contrast(
-    'environment.sojourn',
-    {},
-    ([split, whole]) => `a request takes ${split} with microservices, and ${whole} in the monolith`,
-  ),
-);
+const LOAD = 'architecture.load';
+
+function wordLatency({ designs, quote }: CardFinding): Wording {
+  const [split, whole] = designs;
+  const overloaded = designs.filter(({ now }) => now.metric(LOAD) > 1);
+  if (overloaded.length === 0) {
+    const facts = say`a request takes ${quote(split.now)} with ${named(split, 'microservices')}, and ${quote(whole.now)} in ${named(whole, 'the monolith')}`;
+    return contrast(split, whole, {}, facts);
+  }
+  const where = overloaded.length > 1 ? 'either run' : say`“${named(overloaded[0])}”`;
+  return say`The servers cannot keep up in ${where}, so latency keeps growing.`;
+}
 
 /** The bars under the pictures, which add up to the mean latency above them. */
 const LATENCY_PARTS = ['service', 'queueing', 'network', 'retries'].map(
@@ -30,13 +35,9 @@ export const architectureExamples: Example[] = defineExamples([
     summary:
       'Every rewrite loses content. An assumed review of each handoff slows the loss, and costs tokens.',
     answer: {
-      source: 'point',
-      state: unlessMissing(
-        'architecture.intact',
-        'Relays do not finish',
-        (reviewed, unchecked) =>
-          `After ${count(numberOf(unchecked, 'agents') - 1, 'rewrite')}, ${unchecked.text('architecture.intact')} of the content survives, or ${reviewed.text('architecture.intact')} with reviews.`,
-      ),
+      reads: 'dots',
+      word: ({ designs: [reviewed, unchecked], at, quote }) =>
+        say`After ${count(at - 1, 'rewrite')}, ${quote(unchecked.now)} of the content survives, or ${quote(reviewed.now)} ${named(reviewed, 'with reviews')}.`,
     },
     suggestion: 'lower Review detection rate to 10%.',
     action: { set: { 'architecture.catches': 0.1 } },
@@ -78,24 +79,14 @@ export const architectureExamples: Example[] = defineExamples([
     summary:
       'On the same six machines and load balancer, microservices pay for network calls and a queue per service with higher latency.',
     answer: {
-      source: 'point',
-      metrics: ['environment.missed', 'architecture.load', ...LATENCY_PARTS],
+      reads: 'dots',
+      metrics: [LOAD, ...LATENCY_PARTS],
+      word: wordLatency,
       ask: ({ designs: [split, whole] }) =>
         askRatio(
           'A request takes how many times as long with microservices as in the monolith?',
           split.now.mean / whole.now.mean,
         ),
-      state(...runs) {
-        const missed = 'environment.missed';
-        if (runs.some((run) => run.has(missed) && run.value(missed) >= NOTABLE_FAILURES))
-          return `${runs[0].text(missed)} of requests fail or are late with microservices, and ${runs[1].text(missed)} in the monolith.`;
-        const overloaded = runs.filter(
-          (run) => run.has('architecture.load') && run.value('architecture.load') > 1,
-        );
-        return overloaded.length > 0
-          ? `The servers cannot keep up${inRuns(overloaded, runs)}, so latency keeps growing.`
-          : compareLatency(...runs);
-      },
     },
     suggestion: 'raise Request rate to 19 per second.',
     action: { set: { 'environment.rate': 19 }, from: 20 },

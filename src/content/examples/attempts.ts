@@ -1,8 +1,8 @@
 /** Examples in which LLMs make several attempts at each task of a benchmark, and a strategy picks one answer. */
-import type { ResultStatement } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, count, numberOf, unlessMissing } from './resultPhrases.ts';
+import { named, say } from './finding.ts';
+import { count } from './resultPhrases.ts';
 import {
   attemptView,
   benchmark,
@@ -12,6 +12,7 @@ import {
   vote,
   VOTE_NOTE,
 } from './teamSettings.ts';
+import { contrast } from './verdict.ts';
 
 const codeBenchmark = { ...benchmark, preset: 'cruxeval' };
 const sliderRanges = { agents: [1, 128], 'environment.price': [0.01, 100] } as const;
@@ -24,8 +25,6 @@ const SUCCESS = 'environment.success';
 const COST = 'environment.cost';
 /** A debate is counted in calls, because the price of a reply is not known. */
 const CALLS = 'environment.calls';
-const unlessUnfinished = (statement: ResultStatement): ResultStatement =>
-  unlessMissing(SUCCESS, 'Tasks do not finish', statement);
 
 export const attemptExamples: Example[] = defineExamples([
   {
@@ -38,16 +37,15 @@ export const attemptExamples: Example[] = defineExamples([
     summary:
       'Ten votes of GPT-3.5 fall well short of one GPT-4 attempt at the same price. At these prices, a cascade gets most of the gain for less.',
     answer: {
-      source: 'point',
+      reads: 'dots',
       metrics: [COST],
-      state: unlessUnfinished(
+      word: ({ designs: [cheap, strong], quote }) =>
         contrast(
-          SUCCESS,
+          cheap,
+          strong,
           { ahead: 'Cheap is more accurate', behind: 'Strong is more accurate', tied: 'Equally accurate' },
-          ([voted, once], [cheap, strong]) =>
-            `one strong answer gets ${once} right for ${strong.text(COST)}, and ${count(numberOf(cheap, 'agents'), 'cheap vote')} ${voted} for ${cheap.text(COST)}`,
+          say`${named(strong, 'one strong answer')} gets ${quote(strong.now)} right for ${quote(strong.now, COST)}, and ${named(cheap, count(cheap.now.at, 'cheap vote'))} ${quote(cheap.now)} for ${quote(cheap.now, COST)}`,
         ),
-      ),
     },
     suggestion: 'raise Strong model’s price to 30¢.',
     action: { set: { 'environment.strongPrice': 30 } },
@@ -99,18 +97,20 @@ export const attemptExamples: Example[] = defineExamples([
     summary:
       'One round of debate does no better than spending its calls on further voters, and real replies cost more.',
     answer: {
-      source: 'point',
+      reads: 'dots',
       metrics: [CALLS],
-      state: unlessUnfinished(
-        contrast(
-          SUCCESS,
+      word({ designs: [debate, voting], quote }) {
+        const debated = say`${named(debate, 'debate')} solves ${quote(debate.now)} of tasks`;
+        const voted = say`${named(voting, 'a vote')} ${quote(voting.now)}`;
+        return contrast(
+          debate,
+          voting,
           { ahead: 'Debate is ahead', behind: 'Voting is ahead', tied: 'They tie' },
-          ([debated, voted], [debate, voting]) =>
-            debate.setting('environment.preset') === DEBATE_PRESET
-              ? `debate solves ${debated} of tasks with ${debate.text(CALLS)} calls each, and a vote ${voted} with ${voting.text(CALLS)}`
-              : `debate solves ${debated} of tasks, and a vote ${voted}. The rule of debate was fitted only to MMLU`,
-        ),
-      ),
+          debate.setting('environment.preset') === DEBATE_PRESET
+            ? say`${debated} with ${quote(debate.now, CALLS)} calls each, and ${voted} with ${quote(voting.now, CALLS)}`
+            : say`${debated}, and ${voted}. The rule of debate was fitted only to MMLU`,
+        );
+      },
     },
     suggestion: 'raise Persuasiveness to 3.',
     action: { set: { 'architecture.persuasion': 3 } },

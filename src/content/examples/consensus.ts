@@ -1,14 +1,14 @@
 import { agentsIn } from '../../engine/contract/share.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
-import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { type CardFinding, marked, say, type Wording } from './finding.ts';
+import { type CardFinding, type DesignResult, marked, named, say, type Wording } from './finding.ts';
 import { doublingFactor, nameFactor, worsens } from './lines.ts';
 import type { ReadSetting } from '../schema/setting.ts';
 import { askFactor } from './question.ts';
-import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
+import { count, numberOf } from './resultPhrases.ts';
 import { commitScript, overwriteScript } from './figure8.ts';
+import { conclude } from './verdict.ts';
 
 const network = { id: 'uniform', meanSeconds: 0.015 };
 const environment = { id: 'records', rate: 10 };
@@ -25,17 +25,52 @@ function timeoutsOf(setting: ReadSetting): [number, number] {
 const roundTripOf = (setting: ReadSetting): number => 2 * Number(setting('network.meanSeconds'));
 const timesOutEarly = (setting: ReadSetting): boolean => timeoutsOf(setting)[1] < roundTripOf(setting);
 
-const IN_DOUBT = 'protocol.in-doubt';
-const COMMITTED = 'protocol.committed';
-const COMMIT_RATE = 'environment.throughput';
+const BALLOTS = 'protocol.ballots';
 
-const countCommands = (run: Reading): string => count(run.value(COMMITTED), 'command');
-function compareInSplit(...runs: Reading[]): string {
-  const [paxos, twoPhase] = runs.map((run) => run.value(COMMIT_RATE));
-  if (paxos + twoPhase === 0) return 'Neither completes a command during the split.';
-  if (twoPhase === 0)
-    return `The majority side keeps working with Multi-Paxos, at ${count(paxos, 'command')} a second; two-phase commit stops.`;
-  return `During the split, Multi-Paxos commits ${count(paxos, 'command')} a second, and two-phase commit ${formatNumber(twoPhase, 2)}.`;
+function wordDuel({ designs, duration }: CardFinding): Wording {
+  const [worst, best] = designs.toSorted((a, b) => a.now.mean - b.now.mean);
+  const stalled = designs.filter(({ now }) => now.mean === 0);
+  if (stalled.length > 0) {
+    const ballots = worst.now.metric(BALLOTS);
+    const isHasty = stalled.every(({ setting }) => timesOutEarly(setting));
+    const outcome =
+      stalled.length > 1
+        ? `neither group decides anything in ${duration}`
+        : say`${named(worst, 'one group')} decides nothing in ${count(ballots, 'ballot')}`;
+    const facts = say`${isHasty && 'proposers time out before replies arrive, so '}${outcome}`;
+    return conclude(worst, ballots > numberOf(worst, 'agents') && 'Yes', facts);
+  }
+  const stalling = designs.find(({ outcomes }) => outcomes.includes(0));
+  if (stalling)
+    return conclude(worst, 'Sometimes', say`some runs of “${named(stalling)}” decide nothing in ${duration}`);
+  const countCommands = ({ now }: DesignResult): string => count(now.mean, 'command');
+  return conclude(
+    worst,
+    'Not with these timeouts',
+    say`“${named(best)}” decides ${countCommands(best)} in ${duration}, and “${named(worst)}” ${countCommands(worst)}`,
+  );
+}
+
+function wordBlocking({
+  designs: [coordinator, participant],
+  hasOtherSettings,
+  quote,
+}: CardFinding): Wording {
+  const { now, setting } = coordinator;
+  // Without a crash, the wait is a round trip, give or take rounding.
+  if (now.mean < 1.001 * roundTripOf(setting))
+    return say`No vote is open at the crash, so nobody is blocked: participants wait ${quote(now)} for the decision.`;
+  const outlastsCrash = !hasOtherSettings && now.mean >= numberOf(coordinator, 'faults.0.lastsSeconds');
+  return say`Participants${outlastsCrash && ' block until it returns: they'} wait ${quote(now)}, or ${quote(participant.now)} if ${named(participant, 'one of them crashes')} instead.`;
+}
+
+function wordSplit({ designs: [paxos, twoPhase] }: CardFinding): Wording {
+  if (paxos.now.mean + twoPhase.now.mean === 0) return say`Neither completes a command during the split.`;
+  const [first, second] = [named(paxos, 'Multi-Paxos'), named(twoPhase, 'two-phase commit')];
+  const rate = `${count(paxos.now.mean, 'command')} a second`;
+  return twoPhase.now.mean === 0
+    ? say`The majority side keeps working with ${first}, at ${rate}; ${second} stops.`
+    : say`During the split, ${first} commits ${rate}, and ${second} ${formatNumber(twoPhase.now.mean, 2)}.`;
 }
 
 function wordAgreement({ current, at, general, hasOtherSettings }: CardFinding): Wording {
@@ -59,7 +94,7 @@ export const consensusExamples: Example[] = defineExamples([
     summary:
       'An entry from an old term can be overwritten even on a majority, until an entry of the leader’s own term commits it.',
     answer: {
-      source: 'script',
+      isScripted: true,
       state(...runs) {
         const [isLostAlone, isLostUnderNewer] = runs.map((run) => run.value('protocol.overwritten') > 0);
         if (isLostUnderNewer) return 'An entry on a majority is lost, as no newer entry commits it in time.';
@@ -114,38 +149,7 @@ export const consensusExamples: Example[] = defineExamples([
     asksAbout: 'protocol',
     summary:
       'If timeouts are shorter than a round trip, each new ballot cancels the last. Longer, random timeouts let one finish.',
-    answer: {
-      source: 'point',
-      metrics: ['protocol.ballots'],
-      state(...runs) {
-        const [worst, best] = runs.toSorted((a, b) => a.value(COMMITTED) - b.value(COMMITTED));
-        const ballots = worst.value('protocol.ballots');
-        const stalled = best.value(COMMITTED) === 0 ? runs : [worst];
-        const isHasty = stalled.every((run) => timesOutEarly(run.setting));
-        const cause = isHasty ? 'proposers time out before replies arrive, so ' : '';
-        const outcome =
-          stalled.length > 1
-            ? `neither group decides anything in ${worst.time}`
-            : `one group decides nothing in ${count(ballots, 'ballot')}`;
-        if (worst.value(COMMITTED) === 0)
-          return conclude(
-            worst,
-            COMMITTED,
-            ballots > numberOf(worst, 'agents') ? 'Yes' : undefined,
-            cause + outcome,
-          );
-        const stalling = runs.find((run) => run.bySeed(COMMITTED).includes(0));
-        if (stalling)
-          return conclude(
-            worst,
-            COMMITTED,
-            'Sometimes',
-            `some runs of “${stalling.label}” decide nothing in ${worst.time}`,
-          );
-        const counts = `“${best.label}” decides ${countCommands(best)} in ${best.time}, and “${worst.label}” ${countCommands(worst)}`;
-        return conclude(worst, COMMITTED, 'Not with these timeouts', counts);
-      },
-    },
+    answer: { reads: 'dots', metrics: [BALLOTS], word: wordDuel },
     suggestion: 'raise Latency to 300 ms.',
     action: { set: { 'network.meanSeconds': 0.3 } },
     menu: 'protocol',
@@ -254,19 +258,7 @@ export const consensusExamples: Example[] = defineExamples([
       'Participants vote on a transaction, and the coordinator decides. One agent crashes during the vote, and returns later.',
     summary:
       'A participant that has voted yes may neither commit nor abort alone, so a crashed coordinator blocks everyone until it returns.',
-    answer: {
-      source: 'point',
-      state: unlessMissing(IN_DOUBT, 'Participants do not learn the decision', (coordinator, participant) => {
-        const wait = coordinator.value(IN_DOUBT);
-        // Without a crash, the wait is a round trip, give or take rounding.
-        if (wait < 1.001 * roundTripOf(coordinator.setting))
-          return `No vote is open at the crash, so nobody is blocked: participants wait ${coordinator.text(IN_DOUBT)} for the decision.`;
-        const outlastsCrash =
-          !coordinator.hasOtherSettings && wait >= numberOf(coordinator, 'faults.0.lastsSeconds');
-        const subject = outlastsCrash ? 'Participants block until it returns: they' : 'Participants';
-        return `${subject} wait ${coordinator.text(IN_DOUBT)}, or ${participant.text(IN_DOUBT)} if one of them crashes instead.`;
-      }),
-    },
+    answer: { reads: 'dots', word: wordBlocking },
     suggestion: 'restart the crashed agent after 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },
     menu: 'protocol',
@@ -315,10 +307,7 @@ export const consensusExamples: Example[] = defineExamples([
       'Both groups of servers must agree on every command. Some of their servers are cut off for a while.',
     summary:
       'When a minority is cut off, Multi-Paxos keeps committing, while two-phase commit has to wait for everyone.',
-    answer: {
-      source: 'point',
-      state: compareInSplit,
-    },
+    answer: { reads: 'dots', word: wordSplit },
     suggestion: 'crash three servers.',
     action: { crash: [0, 1, 2], effect: 'no majority is left' },
     menu: 'protocol',

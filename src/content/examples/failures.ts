@@ -1,28 +1,25 @@
 /** How far a failure reaches: in a monolith, and in teams of language models. */
-import type { Conclusion, Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { conclude, contrast, NOTABLE_FAILURES, relationOf, unlessMissing } from './resultPhrases.ts';
+import { type CardFinding, named, say, type Wording } from './finding.ts';
+import { worsens } from './lines.ts';
+import { NOTABLE_FAILURES, numberOf } from './resultPhrases.ts';
 import { MAJORITY_VOTE, teamNetwork } from './teamSettings.ts';
+import { conclude, contrast } from './verdict.ts';
 
 const MISSED = 'environment.missed';
 const DEGRADED = 'environment.degraded';
 const STEPS_RIGHT = 'environment.stepsRight';
 const SOLVED = 'environment.allRight';
 
-function compareOutages(monolith: Reading, services: Reading): string {
-  const isOutage = monolith.value(MISSED) >= NOTABLE_FAILURES;
-  const isContained = isOutage && relationOf(MISSED, monolith, services) === 'ahead';
-  const subject = isContained ? 'In a monolith, yes: it' : 'The monolith';
-  const price = services.value(DEGRADED) >= 1 ? `, but omit Reviews from ${services.text(DEGRADED)}` : '';
-  return `${subject} misses ${monolith.text(MISSED)} of requests. Microservices miss ${services.text(MISSED)}${price}.`;
-}
-
-/** `contained` is the talking team, if no message could compromise its reader. */
-function compareInjections(talking: Reading, voting: Reading, contained: Reading): Conclusion {
-  const spreads = relationOf(STEPS_RIGHT, talking, contained) === 'behind';
-  const facts = `over ${talking.time}, a team that talks gets ${talking.text(STEPS_RIGHT)} of steps right, and one that only votes ${voting.text(STEPS_RIGHT)}`;
-  return conclude(talking, STEPS_RIGHT, spreads ? 'Yes' : undefined, facts);
+function wordOutages({ designs: [monolith, services], quote }: CardFinding): Wording {
+  const isContained = monolith.now.mean >= NOTABLE_FAILURES && services.beats(monolith);
+  const subject = isContained
+    ? say`In ${named(monolith, 'a monolith')}, yes: it`
+    : named(monolith, 'The monolith');
+  const price =
+    services.now.metric(DEGRADED) >= 1 && `, but omit Reviews from ${quote(services.now, DEGRADED)}`;
+  return say`${subject} misses ${quote(monolith.now)} of requests. ${named(services, 'Microservices')} miss ${quote(services.now)}${price}.`;
 }
 
 const deployment = {
@@ -51,11 +48,7 @@ export const failureExamples: Example[] = defineExamples([
       'Reviews is optional, but a bug in it can crash the machine. In a monolith, every machine runs it.',
     summary:
       'In a monolith, yes. Microservices contain the crashes, and answer many requests without that feature.',
-    answer: {
-      source: 'point',
-      metrics: [DEGRADED],
-      state: unlessMissing(MISSED, 'Requests do not finish', compareOutages),
-    },
+    answer: { reads: 'dots', metrics: [DEGRADED], word: wordOutages },
     suggestion: 'lower Calls that crash to 0%.',
     action: { set: { 'architecture.crashing': 0 } },
     sliderRanges: {
@@ -123,9 +116,14 @@ export const failureExamples: Example[] = defineExamples([
       'A compromised LLM agent’s messages can compromise their readers. Whoever collects the votes is assumed immune.',
     summary: 'Yes, if agents read each other’s messages. Voters who work alone outvote the compromised one.',
     answer: {
-      source: 'point',
-      baselines: [{ 'faults.0.turning': 0 }],
-      state: unlessMissing(STEPS_RIGHT, 'Tasks do not finish', compareInjections),
+      // An injection spreads if the talking team does worse than it would if no message could compromise its reader.
+      reads: { dotsAnd: { design: 0, at: 0 } },
+      word: ({ designs: [talking, voting], duration, quote }) =>
+        conclude(
+          talking,
+          worsens(talking) && 'Yes',
+          say`over ${duration}, ${named(talking, 'a team that talks')} gets ${quote(talking.now)} of steps right, and ${named(voting, 'one that only votes')} ${quote(voting.now)}`,
+        ),
     },
     suggestion: 'lower Compromise probability to 0%.',
     action: { set: { 'faults.0.turning': 0 } },
@@ -181,16 +179,17 @@ export const failureExamples: Example[] = defineExamples([
       'Simulated LLM agents crash at random, and restart. One agent alone is assumed unable to resume its task.',
     summary: 'Yes, if one agent cannot resume its task: in a team, the others carry on.',
     answer: {
-      source: 'point',
-      state: unlessMissing(SOLVED, 'Tasks do not finish', (...runs) => {
+      reads: 'dots',
+      word({ designs: [team, single], quote }) {
         // With rarer crashes, much of the team's lead comes from catching mistakes.
-        const crashesOften = Number(runs[0].setting('faults.0.betweenSeconds')) <= 10;
+        const crashesOften = numberOf(team, 'faults.0.betweenSeconds') <= 10;
         return contrast(
-          SOLVED,
+          team,
+          single,
           { ahead: crashesOften ? 'Yes, if a lone agent cannot resume' : 'Yes', behind: 'No' },
-          ([team, single]) => `the team solves ${team} of tasks, and one agent ${single}`,
-        )(...runs);
-      }),
+          say`${named(team, 'the team')} solves ${quote(team.now)} of tasks, and ${named(single, 'one agent')} ${quote(single.now)}`,
+        );
+      },
     },
     suggestion: 'raise Time between crashes to 200 s.',
     labels: { 'faults.0.betweenSeconds': 'Time between crashes', 'faults.0.lastsSeconds': 'Time to restart' },

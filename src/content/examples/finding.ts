@@ -1,5 +1,6 @@
 /** What a document's curves show at the present settings, as data, and the means of putting it into words. */
 import type { Imbalance } from '../../analysis/statistics/outcomes.ts';
+import type { Relation } from '../../analysis/statistics/relation.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
 import type { Value } from '../../engine/contract/params.ts';
 
@@ -35,10 +36,14 @@ export interface DesignResult {
   setting: (path: string) => Value | undefined;
   /** In ascending order, without those that have no result. */
   points: readonly DesignPoint[];
-  /** At the present value of the axis. A card's words are used only if every design has a result there. */
+  /** At the present value of the axis, or at its run's own if the answer `reads` dots. Words are used only if every design has a result there. */
   now: DesignPoint;
+  /** The result of each seed there. */
+  outcomes: readonly number[];
   shape: Shape;
-  /** Whether it is clearly better than another design, by default at the present value of the axis. */
+  /** How its `now` relates to another design's. "ahead" means better. */
+  compare(other: DesignResult): Relation;
+  /** Whether it is clearly better than another design, by default `now`. */
   beats(other: DesignResult, at?: number): boolean;
 }
 
@@ -81,6 +86,14 @@ export interface CardFinding extends Finding {
   general: Wording;
   /** Its sentence on who leads where. */
   contest: Wording;
+  /** A point's mean, or that of one of the answer's `metrics`, rounded as on the chart and with its unit. */
+  quote: (point: DesignPoint, metric?: string) => string;
+  /** The path of the setting on the axis. The modules may choose another one after an edit. */
+  axis: string;
+  /** How long a run may last, with its unit. */
+  duration: string;
+  /** The level at which a run ends, if the measure has one. */
+  target?: number;
 }
 
 /** A text in pieces. One that names a design has that design's colour, and one with `at` names that size. */

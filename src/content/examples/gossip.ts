@@ -1,12 +1,14 @@
+import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
 import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
-import type { Conclusion, Reading } from './answer.ts';
+import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
 import { type CardFinding, type Finding, named, say, type Wording } from './finding.ts';
 import { doublingFactor, sizeOf, SLIGHT } from './lines.ts';
 import { askRange, type Question } from './question.ts';
-import { conclude, contrast, count, numberOf, sortBySetting, YES_IF_LOWER } from './resultPhrases.ts';
+import { count, numberOf, sortBySetting } from './resultPhrases.ts';
+import { conclude, nameVerdict, YES_IF_BETTER } from './verdict.ts';
 
 const oneRumour = { id: 'facts', meanSeconds: 0.01, limit: 1 };
 const noUpdates = { id: 'facts', updates: false };
@@ -52,20 +54,16 @@ function wordDetection({ current, at, general, hasOtherSettings }: CardFinding):
 }
 
 /** The curve has a target for agreement only if the estimates can reach the true average. Otherwise it plots their error. */
-function describeAveraging(run: Reading): Conclusion | string {
-  if (run.curve?.target === undefined) {
-    const error = 'protocol.error';
-    const verdict = numberOf(run, 'network.loss') > 0 ? 'Not exactly, as packets get lost' : undefined;
-    return conclude(run, error, verdict, `the worst estimate ends ${run.text(error)} from the average`);
-  }
-  const time = 'world.seconds';
-  if (!run.has(time)) return 'The estimates do not always come to agree.';
-  return conclude(
-    run,
-    time,
-    'Yes',
-    `${count(numberOf(run, 'agents'), 'agent')} agree on the average after ${run.text(time)}`,
-  );
+function wordAveraging({ current, target, quote }: CardFinding): Wording {
+  const figure = quote(current.now);
+  if (target !== undefined)
+    return conclude(
+      current,
+      'Yes',
+      say`${count(numberOf(current, 'agents'), 'agent')} agree on the average after ${figure}`,
+    );
+  const verdict = numberOf(current, 'network.loss') > 0 && 'Not exactly, as packets get lost';
+  return conclude(current, verdict, say`the worst estimate ends ${figure} from the average`);
 }
 
 export const gossipExamples: Example[] = defineExamples([
@@ -188,12 +186,14 @@ export const gossipExamples: Example[] = defineExamples([
           (run) => run.value('protocol.reproduction') > 1 && run.value('protocol.infective') > 0,
         );
         const period = mayStillRise ? ` of the first ${fewer.time}` : '';
-        return contrast(
-          peak,
-          YES_IF_LOWER,
-          ([low, high]) =>
-            `at the peak${period}, ${low} are infected with fewer contacts, and ${high} with more`,
-        )(fewer, more);
+        const [low, high] = [fewer, more].map((run) => ({ outcomes: run.bySeed(peak) }));
+        return {
+          verdict: nameVerdict(
+            compareOutcomes(low, high, { better: 'less', isPercent: true }),
+            YES_IF_BETTER,
+          ),
+          facts: `at the peak${period}, ${fewer.text(peak)} are infected with fewer contacts, and ${more.text(peak)} with more`,
+        };
       },
     },
     suggestion: 'cut the infectious period to 1.2 s.',
@@ -306,7 +306,7 @@ export const gossipExamples: Example[] = defineExamples([
     description:
       'Each agent starts with a number. Every round, it passes half of what it holds to a random neighbour.',
     summary: 'Agents converge on the average of their values without any coordinator.',
-    answer: { source: 'point', state: describeAveraging },
+    answer: { reads: 'dots', word: wordAveraging },
     suggestion: 'lose 30% of the packets.',
     action: { set: { 'network.loss': 0.3 }, from: 20, effect: 'the error stops shrinking' },
     menu: 'topology',

@@ -1,7 +1,8 @@
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast } from './resultPhrases.ts';
+import { named, say } from './finding.ts';
 import { taskStream, teamNetwork } from './teamSettings.ts';
+import { contrast } from './verdict.ts';
 
 /** One unchecked attempt per step, so that the results show each worker's own effort. */
 const paidTeam = { id: 'centralized', tests: false, tries: 'once', budget: 100, effortCost: 0.2 };
@@ -17,12 +18,14 @@ export const incentiveExamples: Example[] = defineExamples([
     summary:
       'Selfish workers learn to shirk when the reward is split equally, and to work when paid for their own contribution.',
     answer: {
-      source: 'point',
-      state: contrast(
-        'architecture.effort',
-        { behind: 'They ease off when pay is shared' },
-        ([shared, own]) => `effort is ${shared} for an equal share, and ${own} for their own reward`,
-      ),
+      reads: 'dots',
+      word: ({ designs: [shared, own], quote }) =>
+        contrast(
+          shared,
+          own,
+          { behind: 'They ease off when pay is shared' },
+          say`effort is ${quote(shared.now)} for ${named(shared, 'an equal share')}, and ${quote(own.now)} for ${named(own, 'their own reward')}`,
+        ),
     },
     suggestion: 'lower Agents to 3.',
     action: { set: { agents: 3 }, effect: 'fewer share the reward' },

@@ -1,7 +1,9 @@
 /** Examples from industries, each of which compares two policies. */
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import { contrast, numberOf, unlessMissing } from './resultPhrases.ts';
+import { type CardFinding, named, say, type Wording } from './finding.ts';
+import { numberOf } from './resultPhrases.ts';
+import { contrast } from './verdict.ts';
 
 const HOUR = 3600;
 /** A department is overloaded if its queue holds the arrivals of more hours than this. */
@@ -26,6 +28,21 @@ const moderation = {
   reviewSeconds: 5,
 };
 
+const MILD_WAIT = 'environment.wait-4';
+const WAITING = 'environment.waiting';
+
+function wordTriage({ designs: [triaged, inOrder], quote }: CardFinding): Wording {
+  if (inOrder.now.mean === 0) return say`Nobody: emergencies are seen at once even without triage.`;
+  const change = (wait?: string): string =>
+    `${quote(triaged.now, wait)} instead of ${quote(inOrder.now, wait)}`;
+  // Those who are left in the queue count only with their wait so far.
+  const queued = triaged.now.metric(WAITING);
+  if (queued > BACKLOG_HOURS * numberOf(triaged, 'environment.perHour'))
+    return say`Emergencies wait ${change()}, while milder cases pile up: ${Math.round(queued)} are left unseen.`;
+  const hasMildWait = [triaged, inOrder].every(({ now }) => now.metric(MILD_WAIT) >= 0);
+  return say`Emergencies wait ${change()}${hasMildWait && `, and less urgent cases ${change(MILD_WAIT)}`}.`;
+}
+
 export const industryExamples: Example[] = defineExamples([
   {
     id: 'healthcare',
@@ -35,21 +52,7 @@ export const industryExamples: Example[] = defineExamples([
     description:
       'Patients arrive at five levels of urgency. One department sees them by urgency, the other in order of arrival.',
     summary: 'Seeing patients by urgency shortens the wait for the sickest, at the expense of mild cases.',
-    answer: {
-      source: 'point',
-      metrics: ['environment.wait-4', 'environment.waiting'],
-      state: unlessMissing('environment.wait-2', 'Emergencies are not seen', (triaged, inOrder) => {
-        const change = (wait: string): string => `${triaged.text(wait)} instead of ${inOrder.text(wait)}`;
-        if (inOrder.value('environment.wait-2') === 0)
-          return 'Nobody: emergencies are seen at once even without triage.';
-        // Those who are left in the queue count only with their wait so far.
-        const queued = triaged.value('environment.waiting');
-        if (queued > BACKLOG_HOURS * numberOf(triaged, 'environment.perHour'))
-          return `Emergencies wait ${change('environment.wait-2')}, while milder cases pile up: ${Math.round(queued)} are left unseen.`;
-        const mild = triaged.has('environment.wait-4') ? change('environment.wait-4') : 'may never be seen';
-        return `Emergencies wait ${change('environment.wait-2')}, and less urgent cases ${mild}.`;
-      }),
-    },
+    answer: { reads: 'dots', metrics: [MILD_WAIT, WAITING], word: wordTriage },
     suggestion: 'raise Agents (the clinicians) to 12.',
     action: { set: { agents: 12 } },
     labels: { 'environment.wait-2': 'Emergency wait' },
@@ -91,13 +94,14 @@ export const industryExamples: Example[] = defineExamples([
     summary:
       'With too few reviewers to check every payment, taking the largest expected loss first saves money.',
     answer: {
-      source: 'point',
-      state: contrast(
-        'environment.losses',
-        { behind: 'Highest expected loss first', ahead: 'Oldest first' },
-        ([byLoss, byAge], [run]) =>
-          `fraud costs ${byLoss} in ${run.time} if sorted by loss, and ${byAge} if by age`,
-      ),
+      reads: 'dots',
+      word: ({ designs: [byLoss, byAge], duration, quote }) =>
+        contrast(
+          byLoss,
+          byAge,
+          { ahead: 'Highest expected loss first', behind: 'Oldest first' },
+          say`fraud costs ${quote(byLoss.now)} in ${duration} if sorted ${named(byLoss, 'by loss')}, and ${quote(byAge.now)} if ${named(byAge, 'by age')}`,
+        ),
     },
     suggestion: 'raise Agents (the reviewers) to 8.',
     action: { set: { agents: 8 } },
@@ -131,13 +135,14 @@ export const industryExamples: Example[] = defineExamples([
     summary:
       'A feed ranked by clicks makes harmful posts go viral, unless moderators review the worst first.',
     answer: {
-      source: 'point',
-      state: contrast(
-        'environment.bad-views',
-        { behind: 'The most harmful', ahead: 'The oldest' },
-        ([worst, oldest]) =>
-          `bad posts get ${worst} of views if the worst go first, and ${oldest} if the oldest do`,
-      ),
+      reads: 'dots',
+      word: ({ designs: [worst, oldest], quote }) =>
+        contrast(
+          worst,
+          oldest,
+          { ahead: 'The most harmful', behind: 'The oldest' },
+          say`bad posts get ${quote(worst.now)} of views if ${named(worst, 'the worst')} go first, and ${quote(oldest.now)} if ${named(oldest, 'the oldest')} do`,
+        ),
     },
     suggestion: 'turn on “Downrank risky items”.',
     action: { set: { 'environment.cautious': true } },

@@ -1,19 +1,12 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { agentsIn } from '../../engine/contract/share.ts';
-import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { CauseNote, Example, LiveRun } from './example.ts';
-import {
-  asSentence,
-  conclude,
-  contrast,
-  count,
-  numberOf,
-  relationOf,
-  unlessMissing,
-  YES_IF_HIGHER,
-} from './resultPhrases.ts';
+import { type CardFinding, type DesignResult, named, say, type Wording } from './finding.ts';
+import { firstPoint } from './lines.ts';
+import { count, numberOf } from './resultPhrases.ts';
 import { maze, qLearning } from './sharedQLearning.ts';
+import { conclude, contrast, YES_IF_WORSE } from './verdict.ts';
 
 /** If only the goal pays, the learning rate scales the values but barely changes the policy. */
 const stepCostMaze = { ...maze, step: -1, goal: -1 };
@@ -37,13 +30,24 @@ const EVEN_ALPHA = 10;
 /** A round that trains fewer of the classes than this is marked as the problem. */
 const MOST_CLASSES_PERCENT = 90;
 
-const STEPS_TO_LEARN = 'environment.stepsToKnow';
-const ACCURACY = 'learner.accuracy';
+const TRIPS_TO_LEARN = 'environment.walksToKnow';
 /** A model that loses more points of accuracy than this counts as ruined. */
 const RUINOUS_POINTS = 20;
 
-const describePoisoning = (median: Reading, mean: Reading): string =>
-  `accuracy with ${count(agentsIn(numberOf(mean, 'agents'), numberOf(mean, 'faults.0.liars') || 0), 'attacker')} is ${mean.text(ACCURACY)} if updates are averaged, and ${median.text(ACCURACY)} with a median`;
+/** The line of the averaged model begins without attackers, so its shape tells what they do to it. */
+function wordPoisoning({ designs: [median, mean], at, quote }: CardFinding): Wording {
+  const attackers = count(
+    agentsIn(numberOf(mean, 'agents'), numberOf(mean, 'faults.0.liars') || 0),
+    'attacker',
+  );
+  const facts = say`accuracy with ${attackers} is ${quote(mean.now)} if updates are ${named(mean, 'averaged')}, and ${quote(median.now)} with ${named(median, 'a median')}`;
+  const honest = firstPoint(mean);
+  if (honest.at === at) return conclude(mean, undefined, facts);
+  const harm = honest.mean - mean.now.mean > RUINOUS_POINTS ? 'Yes' : 'They harm it';
+  const { kind } = mean.shape;
+  const verdict = kind !== 'unclear' && (kind === 'worsens' ? harm : 'Not here');
+  return conclude(mean, verdict, say`${facts} (${quote(honest)} unattacked)`);
+}
 
 /** A round teaches the model only the classes that its sampled clients hold. */
 function noteClassCoverage({ value }: LiveRun): CauseNote | undefined {
@@ -64,14 +68,10 @@ export const learningExamples: Example[] = defineExamples([
       'Every step has a cost. By trial and error, the agent learns what each move in each cell is worth.',
     summary: 'Every step costs 1, so the agent learns by trial and error to shorten its path.',
     answer: {
-      source: 'point',
-      metrics: ['environment.walksToKnow'],
-      state: unlessMissing(
-        STEPS_TO_LEARN,
-        'The agent does not settle on a short route',
-        (run) =>
-          `By trial and error: it takes ${count(run.value('environment.walksToKnow'), 'trip')}, or ${count(run.value(STEPS_TO_LEARN), 'step')}, to settle on a short route.`,
-      ),
+      reads: 'dots',
+      metrics: [TRIPS_TO_LEARN],
+      word: ({ current: { now } }) =>
+        say`By trial and error: it takes ${count(now.metric(TRIPS_TO_LEARN), 'trip')}, or ${count(now.mean, 'step')}, to settle on a short route.`,
     },
     suggestion: 'lower Learning rate to 0.1.',
     action: { set: { 'learner.alpha': 0.1 } },
@@ -162,18 +162,13 @@ export const learningExamples: Example[] = defineExamples([
     summary:
       'FedAvg trains one classifier across clients, and learns more slowly if each holds only a few classes.',
     answer: {
-      source: 'point',
-      state: unlessMissing(
-        'learner.rounds',
-        'Training does not reach the target accuracy',
-        contrast('learner.rounds', YES_IF_HIGHER, (_, runs) => {
-          const [uneven, even] = runs.map(
-            (run) => `${count(run.value('learner.rounds'), 'round')} with ${run.label.toLowerCase()}`,
-          );
-          const share = formatShare(numberOf(runs[0], 'learner.participation'));
-          return `if ${share} of clients join each round, ${runs[0].curve?.target}% accuracy takes ${uneven}, and ${even}`;
-        }),
-      ),
+      reads: 'dots',
+      word({ designs: [uneven, even], at, target }) {
+        const roundsOf = (design: DesignResult): Wording =>
+          say`${count(design.now.mean, 'round')} with ${named(design, design.label.toLowerCase())}`;
+        const facts = say`if ${formatShare(at)} of clients join each round, ${target}% accuracy takes ${roundsOf(uneven)}, and ${roundsOf(even)}`;
+        return contrast(uneven, even, YES_IF_WORSE, facts);
+      },
     },
     cause: noteClassCoverage,
     suggestion: 'raise Client participation to 100%.',
@@ -238,18 +233,7 @@ export const learningExamples: Example[] = defineExamples([
     description:
       'One agent, the server, takes the mean or the median of the others’ updates. Any attacker poisons its own.',
     summary: 'A few Byzantine clients ruin a model that is averaged, while the median ignores them.',
-    answer: {
-      source: 'point',
-      baselines: [{ 'faults.0.liars': 0, 'learner.merging': 'mean' }],
-      state(median, mean, honest) {
-        const facts = describePoisoning(median, mean);
-        if (!mean.setting('faults.0.liars')) return asSentence(facts);
-        const relation = relationOf(ACCURACY, mean, honest);
-        const harm = honest.value(ACCURACY) - mean.value(ACCURACY) > RUINOUS_POINTS ? 'Yes' : 'They harm it';
-        const verdict = { behind: harm, tied: 'Not here', ahead: 'Not here', unknown: undefined }[relation];
-        return conclude(mean, ACCURACY, verdict, `${facts} (${honest.text(ACCURACY)} unattacked)`);
-      },
-    },
+    answer: { reads: { dotsAnd: { design: 1, at: 0 } }, word: wordPoisoning },
     suggestion: 'set Poisoned weight value to 0.',
     action: { set: { 'learner.attack': 0 } },
     sliderRanges: { agents: [8, 40], 'faults.0.liars': [1, 8], 'learner.attack': [-20, 20] },

@@ -5,17 +5,9 @@
 import { formatShare } from '../../engine/contract/format.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
-import {
-  conclude,
-  contrast,
-  count,
-  numberOf,
-  relationOf,
-  sortBySetting,
-  unlessMissing,
-  YES_IF_HIGHER,
-  YES_IF_LOWER,
-} from './resultPhrases.ts';
+import { named, say } from './finding.ts';
+import { count } from './resultPhrases.ts';
+import { conclude, contrast, YES_IF_BETTER, YES_IF_WORSE } from './verdict.ts';
 
 const FALL_RATE = 'environment.fallRate';
 const DEFECTORS = 'learner.defectors';
@@ -43,17 +35,14 @@ export const classicLearningExamples: Example[] = defineExamples([
       'To explore is to move at random. SARSA allows for such moves, and Q-learning assumes its best ones.',
     summary: 'Q-learning takes the edge and falls when it explores; SARSA keeps away and seldom falls.',
     answer: {
-      source: 'point',
-      state: unlessMissing(
-        FALL_RATE,
-        'Agents do not reach the goal',
+      reads: 'dots',
+      word: ({ designs: [safe, short], at, quote }) =>
         contrast(
-          FALL_RATE,
-          YES_IF_HIGHER,
-          ([safe, short], [sarsa]) =>
-            `if ${formatShare(numberOf(sarsa, 'learner.epsilon'))} of moves are random, Q-learning, which seeks that path, falls on ${short} of trips, and SARSA on ${safe}`,
+          safe,
+          short,
+          YES_IF_WORSE,
+          say`if ${formatShare(at)} of moves are random, ${named(short, 'Q-learning')}, which seeks that path, falls on ${quote(short.now)} of trips, and ${named(safe, 'SARSA')} on ${quote(safe.now)}`,
         ),
-      ),
     },
     suggestion: 'lower Exploration rate to 0.',
     action: { set: { 'learner.epsilon': 0 } },
@@ -114,13 +103,14 @@ export const classicLearningExamples: Example[] = defineExamples([
       'Each agent pulls one arm at a time, and does not know which pays best. To explore is to pull one at random.',
     summary: 'A greedy agent keeps the first arm that pays. Agents that explore find the best one.',
     answer: {
-      source: 'point',
-      state: contrast(
-        BEST_PULLS,
-        { ahead: 'Explore', behind: 'Stay' },
-        ([exploring, greedy], [run]) =>
-          `the best arm gets ${exploring} of the pulls if ${formatShare(numberOf(run, 'learner.epsilon'))} are random, and ${greedy} if none are`,
-      ),
+      reads: 'dots',
+      word: ({ designs: [exploring, greedy], quote }) =>
+        contrast(
+          exploring,
+          greedy,
+          { ahead: 'Explore', behind: 'Stay' },
+          say`the best arm gets ${quote(exploring.now)} of the pulls if ${formatShare(exploring.now.at)} are random, and ${quote(greedy.now)} if none are`,
+        ),
     },
     suggestion: 'lower Exploration rate to 0.01.',
     action: { set: { 'learner.epsilon': 0.01 } },
@@ -178,20 +168,14 @@ export const classicLearningExamples: Example[] = defineExamples([
       'Agents copy strategies that earn more. Tit for tat cooperates first, and then repeats its partner’s move.',
     summary: 'In long matches, tit for tat punishes defectors and spreads. In single rounds, defectors win.',
     answer: {
-      source: 'point',
-      state(...runs) {
-        const [short, long] = sortBySetting('environment.matchRounds', runs);
-        const [few, many] = [short, long].map((run) =>
-          count(numberOf(run, 'environment.matchRounds'), 'round'),
-        );
-        const cause =
-          relationOf(DEFECTORS, long, short) === 'behind' ? 'It pays in longer matches' : undefined;
-        const facts = `${long.text(DEFECTORS)} of agents end up as defectors if a match has ${many}, and ${short.text(DEFECTORS)} if it has ${few}`;
+      reads: 'dots',
+      word({ designs, quote }) {
+        const [short, long] = designs.toSorted((a, b) => a.now.at - b.now.at);
+        const isRare = designs.every(({ now }) => now.mean > 75);
         return conclude(
           long,
-          DEFECTORS,
-          runs.every((run) => run.value(DEFECTORS) > 75) ? 'Rarely here' : cause,
-          facts,
+          isRare ? 'Rarely here' : long.beats(short) && 'It pays in longer matches',
+          say`${quote(long.now)} of agents end up as defectors if a match has ${count(long.now.at, 'round')}, and ${quote(short.now)} if it has ${count(short.now.at, 'round')}`,
         );
       },
     },
@@ -252,15 +236,14 @@ export const classicLearningExamples: Example[] = defineExamples([
     describes: ['environment'],
     summary: 'Hunters see only adjacent cells. Those that report the prey to each other catch it sooner.',
     answer: {
-      source: 'point',
-      state: unlessMissing(
-        'environment.meanSteps',
-        'The hunters do not catch the prey',
-        contrast('environment.meanSteps', YES_IF_LOWER, (_, runs) => {
-          const [sharing, silent] = runs.map((run) => count(run.value('environment.meanSteps'), 'step'));
-          return `a hunt averages ${sharing} if they share sightings, and ${silent} if not`;
-        }),
-      ),
+      reads: 'dots',
+      word: ({ designs: [sharing, silent] }) =>
+        contrast(
+          sharing,
+          silent,
+          YES_IF_BETTER,
+          say`a hunt averages ${count(sharing.now.mean, 'step')} if they ${named(sharing, 'share sightings')}, and ${count(silent.now.mean, 'step')} ${named(silent, 'if not')}`,
+        ),
     },
     suggestion: 'raise Packet loss to 90%.',
     action: { set: { 'network.loss': 0.9 } },

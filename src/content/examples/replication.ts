@@ -1,29 +1,26 @@
-import type { Reading } from './answer.ts';
 import { defineExamples } from './define.ts';
 import type { Example } from './example.ts';
+import { type CardFinding, type DesignResult, named, say, type Wording } from './finding.ts';
 import { askRange } from './question.ts';
-import { conclude, count, numberOf, unlessMissing } from './resultPhrases.ts';
+import { count, numberOf } from './resultPhrases.ts';
+import { conclude } from './verdict.ts';
 
 const quorum = { id: 'partial-quorum', periodSeconds: 0.5 };
 const counter = { id: 'crdt', periodSeconds: 0.25 };
 
-const STALE = 'protocol.stale';
+/** "2 and 3", or "2" if writes and reads go to equally many replicas. */
+function nameQuorums(design: DesignResult): Wording {
+  const sizes = new Set([numberOf(design, 'protocol.write'), numberOf(design, 'protocol.read')]);
+  return named(design, [...sizes].join(' and '));
+}
 
-const quorumsOf = (run: Reading): number[] => [
-  numberOf(run, 'protocol.write'),
-  numberOf(run, 'protocol.read'),
-];
-
-const describeStaleReads = unlessMissing(STALE, 'Reads do not finish', (first, second) => {
-  const [own, other] = [first, second].map((run) => [...new Set(quorumsOf(run))].join(' and '));
-  const verdict = first.value(STALE) + second.value(STALE) > 0 ? 'When they share no replica' : 'Never here';
+function wordStaleReads({ designs: [first, second], quote }: CardFinding): Wording {
   return conclude(
     first,
-    STALE,
-    verdict,
-    `${first.text(STALE)} of reads miss with quorums of ${own} out of ${numberOf(first, 'agents')}, and ${second.text(STALE)} with ${other}`,
+    first.now.mean + second.now.mean > 0 ? 'When they share no replica' : 'Never here',
+    say`${quote(first.now)} of reads miss with quorums of ${nameQuorums(first)} out of ${numberOf(first, 'agents')}, and ${quote(second.now)} with ${nameQuorums(second)}`,
   );
-});
+}
 
 export const replicationExamples: Example[] = defineExamples([
   {
@@ -36,8 +33,8 @@ export const replicationExamples: Example[] = defineExamples([
     summary:
       'A read finds the latest write only if their quorums share a replica, which is certain when W + R exceeds the replicas.',
     answer: {
-      source: 'point',
-      state: describeStaleReads,
+      reads: 'dots',
+      word: wordStaleReads,
       ask: ({ current: { now, setting } }) =>
         askRange(
           `If writes go to ${Number(setting('protocol.write'))} replicas and reads to ${Number(setting('protocol.read'))}, how many reads miss the latest write?`,
@@ -45,7 +42,6 @@ export const replicationExamples: Example[] = defineExamples([
           [1, 15, 40],
           '%',
         ),
-      // An operation that times out is never stale, so stale reads alone would hide what a crash does.
     },
     suggestion: 'raise Agents to 9.',
     action: { set: { agents: 9 }, effect: '3 + 3 is too few as well' },
@@ -95,12 +91,13 @@ export const replicationExamples: Example[] = defineExamples([
     summary:
       'Both sides keep counting. A G-Counter merges one count per replica and loses nothing, while last writer wins discards one side’s work.',
     answer: {
-      source: 'point',
-      state(...runs) {
-        const [merged, overwritten] = runs.map((run) => run.value('protocol.lost'));
-        const facts = `a G-Counter loses ${count(merged, 'update')}, while a single total loses ${count(overwritten, 'update')}`;
-        return conclude(runs[0], 'protocol.lost', merged === 0 ? 'Yes' : undefined, facts);
-      },
+      reads: 'dots',
+      word: ({ designs: [merged, overwritten] }) =>
+        conclude(
+          merged,
+          merged.now.mean === 0 && 'Yes',
+          say`a ${named(merged, 'G-Counter')} loses ${count(merged.now.mean, 'update')}, while ${named(overwritten, 'a single total')} loses ${count(overwritten.now.mean, 'update')}`,
+        ),
     },
     suggestion: 'shorten the partition to 1 s.',
     action: { set: { 'faults.0.lastsSeconds': 1 } },

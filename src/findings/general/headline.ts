@@ -181,7 +181,9 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
     sizeLimit ?? wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);
   // The sentence on added faults is long, and with a contest it already fills the headline.
-  const hasTrend = !idleAxis && !(contest && facts.addedFaults?.length);
+  const isFull = Boolean(contest && facts.addedFaults?.length);
+  // A lone point has no trend, and its figure would only distract from its failures.
+  const hasTrend = !idleAxis && !isFull && !(failure && facts.sizes.length === 1);
   const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];
   // A crossing names two places, so "there" could mean either.
   const previous = contest?.kind === 'crossing' ? undefined : before.at(-1);

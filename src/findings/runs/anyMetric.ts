@@ -1,10 +1,9 @@
 /** The sentence for runs that have neither a curve nor words of their own. */
-import { isLead } from '../../analysis/statistics/relation.ts';
 import type { Reading } from '../../content/examples/answer.ts';
-import { relationOf } from '../../content/examples/resultPhrases.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Role } from '../../document/lineup.ts';
 import { capitalize, formatReading } from '../../document/format.ts';
+import { judgePoint } from '../judge.ts';
 import { isMeasurePlural, lookAlike, nameMeasure } from '../phrases.ts';
 
 type Metric = Pick<MetricInfo, 'id' | 'label' | 'unit' | 'better'>;
@@ -48,9 +47,10 @@ function wordFigures(
   const ranked = runs.toSorted((a, b) => a.value(id) - b.value(id));
   if (!better || !isJudged)
     return `${subject} ${quote(ranked[0])}, and up to ${quote(ranked[ranked.length - 1])}`;
-  const [best, next] = better === 'more' ? ranked.toReversed() : ranked;
-  return isLead(relationOf(id, best, next))
-    ? `judged by ${name}, “${best.label}” does best`
+  const results = runs.map((run) => ({ outcomes: run.bySeed(id), leftOut: run.leftOut(id) }));
+  const verdict = judgePoint(results, { better, isPercent: unit === '%' });
+  return verdict?.kind === 'winner'
+    ? `judged by ${name}, “${runs[verdict.line].label}” does best`
     : `judged by ${name}, no run is clearly best`;
 }
 

@@ -6,6 +6,7 @@ import { exampleOf } from '../../document/links/exampleLink.ts';
 import type { Catalog } from '../../document/parameters.ts';
 import { chartOfRun, chartsOf, mainFigureOf } from '../../document/presentation.ts';
 import { formatReading } from '../../document/format.ts';
+import type { Rules } from '../judge.ts';
 import { nameDeadline } from '../moment.ts';
 import { markWinner, noteTie, type Score, type Scores } from '../scores.ts';
 import { leftOutIn, type SeedResults } from './results.ts';
@@ -26,11 +27,8 @@ interface Evidence {
 }
 
 /** The metric that is quoted for the most runs. Without any, or among equals, it is what the page measures. */
-function findQuotedChart(
-  { catalog, document, results }: Evidence,
-  quotes: readonly Quote[],
-): string | undefined {
-  const main = results[0].measure?.chart ?? mainFigureOf(document) ?? chartsOf(catalog, document).at(0);
+function findQuotedChart({ catalog, document }: Evidence, quotes: readonly Quote[]): string | undefined {
+  const main = mainFigureOf(document) ?? chartsOf(catalog, document).at(0);
   const countRuns = (chart?: string): number =>
     new Set(quotes.filter((quote) => quote.chart === chart).map(({ run }) => run)).size;
   return greatest([main, ...quotes.map(({ chart }) => chart)], countRuns);
@@ -46,8 +44,7 @@ function readMeans({ document, results }: Evidence, run: number): Score['means']
 
 /** Undefined for a lone run, or unless every run has a value of that metric. */
 export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Scores | undefined {
-  const { catalog, document, seeds } = evidence;
-  const results = evidence.results.slice(0, 1 + document.pinned.length);
+  const { catalog, document, results, seeds } = evidence;
   const chart = findQuotedChart(evidence, quotes);
   const metric = chart === undefined ? undefined : results[0].describe(chart);
   if (chart === undefined || !metric || results.length < 2) return undefined;
@@ -55,15 +52,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   if (figures.some(({ value }) => !Number.isFinite(value))) return undefined;
 
   const { unit, better } = metric;
-  const { label, rules, compared, target } =
-    results[0].measure?.chart === chart
-      ? results[0].measure
-      : {
-          label: document.display?.labels?.[chart] ?? metric.label,
-          rules: { better: better ?? 'more', isNeutral: !better, isPercent: unit === '%' },
-          compared: comparedBy(metric),
-          target: undefined,
-        };
+  const rules: Rules = { better: better ?? 'more', isNeutral: !better, isPercent: unit === '%' };
   const judged = figures.map(({ bySeed = [] }, run) => ({
     outcomes: bySeed.every(Number.isFinite) ? bySeed : [],
     leftOut: leftOutIn(results[run], chartOfRun(document, run, chart)),
@@ -71,14 +60,13 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
   // Runs that differ only along the curve's axis are one design, so none of them wins.
   const axis = document.view.scaling?.against ?? 'agents';
   const isContest = contrastOf(catalog, document).some((path) => path !== axis);
-  const marks = isContest ? markWinner(judged, rules, compared, chart) : [];
+  const marks = isContest ? markWinner(judged, rules, comparedBy(metric), chart) : [];
   return {
-    label,
+    label: document.display?.labels?.[chart] ?? metric.label,
     unit,
     metric: chart,
     seeds,
     moment: results.every(({ deadline }) => deadline) ? nameDeadline(unit, results[0].deadline) : undefined,
-    target,
     ...(isContest && noteTie(judged, rules)),
     runs: figures.map(({ value }, run) => ({
       figure: formatReading(value, unit),

@@ -5,12 +5,12 @@
 import { greatest } from 'd3';
 import { exampleOf, originalOf } from '../../document/links/exampleLink.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
-import type { PlaygroundDocument, RunSpec } from '../../content/schema/document.ts';
+import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { Conclusion, Reading, ResultStatement } from '../../content/examples/answer.ts';
 import { asSentence } from '../../content/examples/resultPhrases.ts';
 import { comparisonStatements, environmentStatements } from '../../content/examples/results.ts';
 import { formatNumber } from '../../engine/contract/format.ts';
-import { formatReading, formatTime } from '../../document/format.ts';
+import { formatReading, formatTime, keepTogether } from '../../document/format.ts';
 import { countedNoun } from './chartMetric.ts';
 import { changeTimes } from './lines.ts';
 import { listAddedFaults, nameSharedFaults } from '../../document/addedFaults.ts';
@@ -37,17 +37,12 @@ import {
 interface Evidence {
   catalog: Catalog;
   document: PlaygroundDocument;
-  /** The document's runs, and then the answer's baselines. */
-  runs: readonly RunSpec[];
   results: readonly SeedResults[];
   seconds: number;
   seeds: number;
   /** Names the playhead, if the runs are read there and not at their end. */
   moment?: string;
 }
-
-/** Keeps a number and its unit on one line. */
-const keepTogether = (quantity: string): string => quantity.replace(' ', '\u00a0');
 
 /** A statement's sentence is all facts. */
 const asConclusion = (stated: Conclusion | string): Conclusion =>
@@ -67,7 +62,7 @@ export const findEnvironmentStatement = ({
   (pinned.length === 0 ? environmentStatements : comparisonStatements)[scenario.environment.id];
 
 /** Whether the visitor has added a fault, or chosen another network or measure, as a workflow's first accuracy does. Any other new module ends the example. */
-function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
+export function isRebuilt(catalog: Catalog, document: PlaygroundDocument): boolean {
   const original = originalOf(document) ?? document;
   const networks = runsOf(original).map(({ scenario }) => scenario.network.id);
   return (
@@ -110,7 +105,7 @@ export function describeStop({
   document,
   results,
   seeds,
-}: Omit<Evidence, 'runs' | 'seconds'>): string | undefined {
+}: Omit<Evidence, 'seconds'>): string | undefined {
   const isAlone = document.pinned.length === 0;
   for (const [run, label] of lineupOf(catalog, document).labels.entries()) {
     const violations = Math.round((seeds * results[run].read(SAFETY_VIOLATED).value) / 100);
@@ -126,42 +121,33 @@ export function describeStop({
   return undefined;
 }
 
-/** A figure that a statement has read. Only a final value that it has written has a `source`. */
+/** A figure that a statement has read. Only one that it has written has a `source`. */
 type QuotedFigure = Figure & Served & { run: number; chart: string; source?: Quote };
 
 /** `value` and `text` add their figure to `quoted`, since a template does not declare which it needs. */
-function createReading(
-  evidence: Evidence,
-  run: number,
-  results: SeedResults,
-  quoted: QuotedFigure[],
-): Reading {
+function createReading(evidence: Evidence, run: number, quoted: QuotedFigure[]): Reading {
   const { catalog, document, seconds } = evidence;
-  const spec = evidence.runs[run];
+  const [spec, results] = [runsOf(document)[run], evidence.results[run]];
   const read = (chart: string): Figure => results.read(chartOfRun(document, run, chart));
   const unit = (chart: string): string | undefined =>
     results.describe(chartOfRun(document, run, chart))?.unit;
-  const derive = (part = noResults): Reading => createReading(evidence, run, part, quoted);
   const leftOut = (chart: string): Served['leftOut'] => leftOutIn(results, chartOfRun(document, run, chart));
-  function quote(chart: string, figure: Figure & Pick<QuotedFigure, 'source'>): number {
-    quoted.push({ ...figure, run, chart, leftOut: leftOut(chart) });
+  function quote(chart: string, source?: Quote): number {
+    const figure = read(chart);
+    quoted.push({ ...figure, run, chart, source, leftOut: leftOut(chart) });
     return figure.value;
   }
   return {
-    label: lineupOf(catalog, document).labels.at(run) ?? '',
-    duration: seconds,
+    label: lineupOf(catalog, document).labels[run],
     time: keepTogether(formatTime(seconds, seconds, 2)),
     setting: settingsOf(catalog, spec),
     get hasOtherSettings() {
       const scenario = withLiveValues(spec.scenario, spec.commands);
       return changesBeyondControls(catalog, originalOf(document), scenario).length > 0;
     },
-    architecture: spec.scenario.architecture?.id,
     has: (chart) => Number.isFinite(read(chart).value),
     isCharted: (chart) => chartsOf(catalog, document).includes(chart),
-    value: (chart) => quote(chart, read(chart)),
-    unit,
-    margin: (chart) => read(chart).margin,
+    value: (chart) => quote(chart),
     bySeed: (chart) => read(chart).bySeed ?? [],
     leftOut,
     shortage(chart) {
@@ -170,14 +156,7 @@ function createReading(
       if (!Number.isNaN(value) || Number.isNaN(count)) return undefined;
       return count === 0 ? 'none' : 'few';
     },
-    text(chart, value) {
-      const source = results === evidence.results[run] ? { run, chart } : undefined;
-      const figure = { ...read(chart), ...(value === undefined ? { source } : { value }) };
-      return keepTogether(formatReading(quote(chart, figure), unit(chart)));
-    },
-    during: (from, to) => derive(results.during?.(from, to)),
-    when: (metric, level) => derive(results.when?.(metric, level)),
-    curve: results.curve,
+    text: (chart) => keepTogether(formatReading(quote(chart, { run, chart }), unit(chart))),
   };
 }
 
@@ -195,9 +174,7 @@ function readFailures(
   const figures = [
     ...new Map(quoted.filter((one) => one.chart === chart).map((one) => [one.run, one])).values(),
   ];
-  const named = figures
-    .filter(({ run }) => run < labels.length)
-    .map(({ run, leftOut }) => ({ leftOut, name: `“${labels[run]}”` }));
+  const named = figures.map(({ run, leftOut }) => ({ leftOut, name: `“${labels[run]}”` }));
   const share = results[0].describe(chart)?.leavesOut?.metric;
   const clause = quoted.some((one) => one.chart === share) ? undefined : describeLeftOut(named);
   return { text: clause && `${clause}.`, areUnequal: serveUnequally(...figures) };
@@ -217,12 +194,9 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
     .map((id) => stateAnyMetric(evidence, id));
   const faults = nameSharedFaults(catalog, document);
   const wasChanged = changeTimes(document).some((time) => time < seconds);
-  // The curve's experiment has its own workload and end, which only the example's wording accounts for.
-  const others = results[0].curve ? [] : [findEnvironmentStatement(document), ...general];
-  for (const statement of [own, ...others]) {
+  for (const statement of [own, findEnvironmentStatement(document), ...general]) {
     const quoted: QuotedFigure[] = [];
-    const stated = statement === own ? results : results.slice(0, 1 + document.pinned.length);
-    const said = statement?.(...stated.map((one, run) => createReading(evidence, run, one, quoted)));
+    const said = statement?.(...results.map((_, run) => createReading(evidence, run, quoted)));
     if (!said || !quoted.every(({ value }) => Number.isFinite(value))) continue;
     const { verdict: claimed, facts: stem } = asConclusion(said);
     const failures = readFailures(evidence, quoted);
@@ -241,7 +215,7 @@ export function writeSentence(evidence: Evidence, own?: ResultStatement): { text
       };
     }
     // A script's answer tells what happens in the course of the run, and not its state at the end.
-    const isScripted = statement === own && exampleOf(document)?.answer.source === 'script';
+    const isScripted = statement === own && exampleOf(document)?.answer.isScripted;
     const readsEnd = seeds === 1 && !moment && quoted.length > 0 && !isScripted;
     const scope = isMixed ? 'Including the time before the change' : 'In this run';
     // The panes may not have got as far as the figures, so the sentence gets a deadline.
@@ -270,7 +244,7 @@ function evidenceAt(catalog: Catalog, snapshot: Snapshot): Evidence {
     new Set(counts).size === 1 ? `${noun} ${formatNumber(counts[0])}` : formatTime(time, horizon, 2),
   );
   const seeds = Math.max(1, snapshot.read(0, SAFETY_VIOLATED).seeds);
-  return { catalog, document, runs: runsOf(document), results, seconds: time, seeds, moment };
+  return { catalog, document, results, seconds: time, seeds, moment };
 }
 
 /** The figures at the playhead. Empty while they are being computed. */

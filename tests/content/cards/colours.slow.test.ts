@@ -1,12 +1,11 @@
 import { expect, it } from 'vitest';
-import headlines from '../../../src/content/examples/headlines.json';
 import { examples } from '../../../src/content/examples/index.ts';
 import { judgeCurves, rulesOf, simulatedCurves } from '../../../src/findings/curves/reading.ts';
 import { findColourPlaces } from '../../../src/document/colourPlaces.ts';
 import { placeOfColour } from '../../../src/document/runColour.ts';
 import { readCurves } from '../../../src/node/generate/exampleCurves.ts';
 import { catalog, findExample } from '../../app/playground/tweaks.ts';
-import { openCard } from './shipped.ts';
+import { openCard, scoreCard } from './shipped.ts';
 
 it('the design that wins as an example opens is teal', async () => {
   const compared = examples.filter(
@@ -27,12 +26,12 @@ it('the design that wins as an example opens is teal', async () => {
   expect(winners.filter(({ place }) => place !== 0)).toEqual([]);
 });
 
-it('the design that a shipped headline marks as the better one is teal', () => {
-  const marked = Object.entries(headlines).flatMap(([id, headline]) => {
-    const run =
-      'scores' in headline ? headline.scores.runs.findIndex((score) => score && 'mark' in score) : -1;
-    return run < 0 ? [] : { id, run };
-  });
+it('the run that an example under More marks as the better one is teal', async () => {
+  const marked: { id: string; run: number }[] = [];
+  for (const { id } of examples.filter(({ answer }) => answer.reads)) {
+    const run = (await scoreCard(id)).scores.runs.findIndex(({ mark }) => mark);
+    if (run >= 0) marked.push({ id, run });
+  }
   expect(marked.length).toBeGreaterThan(0);
   expect(
     marked.filter(({ id, run }) => run !== findColourPlaces(catalog, findExample(id).document).indexOf(0)),

@@ -1,5 +1,4 @@
 import { use, useSyncExternalStore } from 'react';
-import { lineupOf } from '../../../document/lineup.ts';
 import { mainFigureOf } from '../../../document/presentation.ts';
 import { useAsync } from '../../common/useAsync.ts';
 import { afterFirstPicture } from '../../views/drawing/firstPicture.ts';
@@ -11,13 +10,11 @@ import { useHost } from '../host.ts';
 /** The live metric of a general headline's measure. Cards, lessons and tables of steps choose their own. */
 export function useHeadlineMetric(): string | undefined {
   const controller = useController();
-  const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   const hasOwnFigure = [
     useSource().hasOwnMeasure,
     useHost().curve === 'onRequest',
     document.display?.sliderStops,
-    lineupOf(catalog, document).answer?.word,
   ].some(Boolean);
   const isNeeded = use(CurveFirstContext) && !hasOwnFigure;
   const code = useAsync(String(isNeeded), async () => {

@@ -46,13 +46,14 @@ export function AwaitedCause(): null {
   return null;
 }
 
-/** A card's own words teach without the line. An untouched example has nothing to put in it, and needs no code for it. */
+/** Words about whole curves teach without the line. An untouched example has nothing to put in it, and needs no code for it. */
 export function ScenarioCausePlace(): ReactNode {
   const catalog = usePlayground('catalog');
   const document = usePlayground('document');
   if (!showsCurve(document)) return null;
+  const { word, reads } = lineupOf(catalog, document).answer ?? {};
   return (
-    <CausePlace yields={lineupOf(catalog, document).answer?.word !== undefined}>
+    <CausePlace yields={word !== undefined && !reads}>
       {mayHaveChanged(document) && <Lazy load={loadCause} props={{}} placeholder={<AwaitedCause />} />}
     </CausePlace>
   );

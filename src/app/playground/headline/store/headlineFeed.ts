@@ -6,7 +6,6 @@ import { afterFirstPicture } from '../../../views/drawing/firstPicture.ts';
 import type { PlaygroundController } from '../../store/controller.ts';
 import { isSameValue } from '../../../../document/parameters.ts';
 import { showsCurve } from '../../../../document/presentation.ts';
-import { exampleOf } from '../../../../document/links/exampleLink.ts';
 import type { PlaygroundState } from '../../store/state.ts';
 import { hasDefaultSettings, subjectOfHeadline } from '../../../../document/settle.ts';
 import { type RunHeadline } from '../../../../findings/headline.ts';
@@ -164,9 +163,7 @@ export class HeadlineFeed {
     }
     const headline = await controller.background.prioritize(work).catch(() => undefined);
     if (signal.aborted) return;
-    const { source = 'runs' } = exampleOf(settled)?.answer ?? {};
-    if (headline && headline.seeds > 1 && source === 'runs' && !headline.phrase)
-      remembered.set(cacheKey(settled), headline);
+    if (headline && headline.seeds > 1 && !headline.phrase) remembered.set(cacheKey(settled), headline);
     for (const old of [...remembered.keys()].slice(0, -MAX_REMEMBERED)) remembered.delete(old);
     this.show(headline, false);
   }
