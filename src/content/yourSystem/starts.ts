@@ -26,6 +26,8 @@ export const defineProcess = ({ steps, ...work }: ProcessSpec): Process => ({
   tasks: 0,
   startSeconds: 0,
   handOffAfter: 0,
+  waves: false,
+  agentPrice: 0,
   ...work,
 });
 

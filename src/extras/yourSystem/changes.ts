@@ -26,6 +26,18 @@ export function changeStep(process: Process, index: number, values: Partial<Step
   return { label: `${step.name}: ${short}`, short, step: step.name, process: { ...process, steps } };
 }
 
+/** Multiplies all of a step's times, the slow ones too. */
+export function scaleTime(process: Process, index: number, factor: number, short: string): Proposal {
+  const { seconds, p95Seconds } = process.steps[index];
+  return changeStep(process, index, { seconds: factor * seconds, p95Seconds: factor * p95Seconds }, short);
+}
+
+export const dropWaves = (process: Process): Proposal => ({
+  label: 'Without waves',
+  short: 'no waves',
+  process: { ...process, waves: false },
+});
+
 export const dropSlowdown = (process: Process, index: number): Proposal => ({
   ...changeStep(process, index, { extraSeconds: 0 }, 'no slowdown'),
   action: 'Removing that slowdown',

@@ -1,10 +1,15 @@
 /** The lines of a process against the number of agents. */
 import { range, scalePow } from 'd3';
 import type { System } from '../../content/yourSystem/starts.ts';
-import { MAX_PROCESS_AGENTS } from '../../engine/contract/processSteps.ts';
+import {
+  hasPrice,
+  MAX_PROCESS_AGENTS,
+  type Process,
+  runsInWaves,
+} from '../../engine/contract/processSteps.ts';
+import { readCost } from './cost.ts';
 import { growsStale, type ProcessFinding } from './teamSize.ts';
-import { ceilingOf, handsOff, listLimits } from './limits.ts';
-import { type Gauge, isCalculated, type Reading } from './points.ts';
+import { type Gauge, isCalculated, readCurvePoint, type Reading } from './points.ts';
 
 const AXIS_ENDS = [8, 16, 32, 64, 120, 240, 500, MAX_PROCESS_AGENTS];
 /** The axis reaches this far beyond the visitor's size, and beyond the size that the headline names. */
@@ -23,24 +28,18 @@ const FIRST_SIZES = [1, 2, 4];
 /** A batch's time falls steeply at first, so its sizes go on doubling until the evenly spaced ones begin. */
 const BATCH_SIZES = [8, 16, 32, 64];
 
+/** A batch of up to this many waves takes clearly longer with one more, so its line has a point on each side. */
+const MAX_MARKED_WAVES = 8;
+
 export interface Line {
   sizes: number[];
-  /** A batch's seconds, or else tasks an hour. */
+  /** A batch's seconds, or else tasks an hour. In a line of costs, dollars. */
   values: number[];
   isCalculated: boolean;
   /** By size, the result of each run, for the points that were simulated. */
   outcomes: Readonly<Record<number, readonly number[] | undefined>>;
-}
-
-/** A point of the curve: a batch's seconds, or else the tasks finished in an hour, which cannot exceed the arrivals. */
-export async function readCurvePoint(gauge: Gauge, { process, agents }: System): Promise<Reading> {
-  const demand = process.arrivalsPerHour || Infinity;
-  // After a hand-off, tasks that skip an overloaded step are still finished, so endless work says nothing about arrivals.
-  const isOverloaded =
-    demand < Infinity && handsOff(process) && ceilingOf(listLimits(process, agents)) <= demand;
-  const reading = await (isOverloaded ? gauge.served(process, agents) : gauge.output(process, agents));
-  const cap = (value: number): number => Math.min(value, demand);
-  return { ...reading, mean: cap(reading.mean), outcomes: reading.outcomes.map(cap) };
+  /** With a price: a batch's bill, or else the cost of a finished task, at the same sizes. */
+  cost?: Line;
 }
 
 /** The largest size on the axis. It keeps its `present` end where that will do. */
@@ -65,6 +64,29 @@ function fillBatchLine(line: Line, end: number): Line {
   return { ...line, sizes, values: sizes.map(scalePow(line.sizes, line.values).exponent(-1)) };
 }
 
+/** A batch's bill at every size. Each agent's share of it is linear in 1 / size wherever the time is. */
+function fillBillLine(line: Line, end: number): Line {
+  const shares = line.values.map((bill, i) => bill / line.sizes[i]);
+  const { sizes, values } = fillBatchLine({ ...line, values: shares }, end);
+  return { ...line, sizes, values: values.map((share, i) => share * sizes[i]) };
+}
+
+/** The sizes from which a batch needs one wave fewer, and those just before. */
+const listWaveSizes = (process: Process): number[] =>
+  (runsInWaves(process) ? range(1, MAX_MARKED_WAVES + 1) : []).flatMap((waves) => {
+    const size = Math.ceil(process.tasks / waves);
+    return [size - 1, size];
+  });
+
+const toLine = (sizes: number[], points: readonly Reading[]): Line => ({
+  sizes,
+  values: points.map(({ mean }) => mean),
+  isCalculated: points.every(isCalculated),
+  outcomes: Object.fromEntries(
+    points.flatMap((point, i) => (isCalculated(point) ? [] : [[sizes[i], point.outcomes]])),
+  ),
+});
+
 /**
  * The line through a system's own point, up to `end`. It has a point at `bend`, unless that is Infinity. It stops
  * short of the first size at which work grows stale, and so may have no point at all.
@@ -78,18 +100,22 @@ export async function measureLine(gauge: Gauge, system: System, end: number, ben
     ...AROUND_BEND.map((factor) => factor * bend),
     ...FIRST_SIZES,
     ...(isBatch ? BATCH_SIZES.filter((size) => size < end / count) : []),
+    ...listWaveSizes(system.process),
     system.agents,
   ];
   const sizes = [...new Set(wanted.map(Math.round))].filter((size) => size >= 1 && size <= end);
   sizes.sort((a, b) => a - b);
   const stale = await Promise.all(sizes.map((agents) => growsStale(gauge, { ...system, agents })));
   if (stale.includes(true)) sizes.length = stale.indexOf(true);
-  const points = await Promise.all(sizes.map((agents) => readCurvePoint(gauge, { ...system, agents })));
-  const outcomes = Object.fromEntries(
-    points.flatMap((point, i) => (isCalculated(point) ? [] : [[sizes[i], point.outcomes]])),
-  );
-  const line = { sizes, values: points.map(({ mean }) => mean), isCalculated: isExact, outcomes };
-  return isBatch && sizes.length > 1 ? fillBatchLine(line, sizes[sizes.length - 1]) : line;
+  async function trace(read: typeof readCurvePoint, fill: typeof fillBatchLine): Promise<Line> {
+    const line = toLine(sizes, await Promise.all(sizes.map((agents) => read(gauge, { ...system, agents }))));
+    return isBatch && sizes.length > 1 ? fill(line, sizes[sizes.length - 1]) : line;
+  }
+  const [line, cost] = await Promise.all([
+    trace(readCurvePoint, fillBatchLine),
+    hasPrice(system.process) ? trace(readCost, fillBillLine) : undefined,
+  ]);
+  return { ...line, isCalculated: isExact, ...(cost && { cost }) };
 }
 
 /** The fix has a line unless the agents keep up without it, as the two lines would then coincide at the demand. */

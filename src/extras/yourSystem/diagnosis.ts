@@ -81,7 +81,7 @@ const blameLimits = (process: Process, limits: readonly Limit[], kind: Cause['ki
 /** Whether a limit has lost more to slower passes than to repeated ones. */
 function isSlowed({ steps }: Process, { step, key }: Limit, size: number): boolean {
   const repeats = passesPerTask(steps, size)[step] / passesPerTask(steps, 1)[step];
-  return key === 'limit' && passSeconds(steps[step], size) / steps[step].seconds > repeats;
+  return key === 'limit' && passSeconds(steps[step], size) / passSeconds(steps[step], 1) > repeats;
 }
 
 /** Undefined if output does not fall, or only for a reason other than the limit that holds the visitor back. */

@@ -1,5 +1,5 @@
 /** Erlang's C formula, for tasks that arrive at random at a pool with exponential times. */
-import { hasConflicts, type Process } from '../../engine/contract/processSteps.ts';
+import { hasConflicts, isExponential, type Process } from '../../engine/contract/processSteps.ts';
 
 /** The mean number of tasks in line, if they keep `load` of the servers busy. Infinity if that is all of them. */
 export function meanQueueLength(servers: number, load: number): number {
@@ -13,7 +13,7 @@ export function meanQueueLength(servers: number, load: number): number {
 
 /** Whether the agents are such a pool. An exponential time that is redone by chance is still exponential. */
 export function isErlangPool({ steps }: Process): boolean {
-  const [{ steady, spread, share, limit, rate }] = steps;
-  const isExponential = !steady && spread === 0 && share === 1 && !hasConflicts(steps[0]);
-  return steps.length === 1 && isExponential && limit === 0 && rate === 0;
+  const [step] = steps;
+  const isMemoryless = isExponential(step) && step.share === 1 && !hasConflicts(step);
+  return steps.length === 1 && isMemoryless && step.limit === 0 && step.rate === 0;
 }

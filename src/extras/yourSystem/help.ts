@@ -3,18 +3,36 @@ import { maxIndex, sum } from 'd3';
 import type { System } from '../../content/yourSystem/starts.ts';
 import {
   hasConflicts,
+  hasPrice,
   MAX_PROCESS_AGENTS,
   paidStartSeconds,
+  runsInWaves,
   SECONDS_PER_HOUR,
   withUsualConflicts,
   workSeconds,
 } from '../../engine/contract/processSteps.ts';
-import { type Proposal, changeStep, countAgents, doubleLimits, halveStart, resize } from './changes.ts';
-import { readCurvePoint } from './curve.ts';
+import {
+  type Proposal,
+  changeStep,
+  countAgents,
+  doubleLimits,
+  dropWaves,
+  halveStart,
+  resize,
+  scaleTime,
+} from './changes.ts';
+import { readCost } from './cost.ts';
 import { blameCrowding, NEARLY_AS_MANY } from './diagnosis.ts';
 import { growsStale, measurePileGrowth, type ProcessFinding } from './teamSize.ts';
 import { canBypassPile, ceilingOf, handsOff, listLimits, tightestOf } from './limits.ts';
-import { calculatedReading, differClearly, type Gauge, isCalculated, type Reading } from './points.ts';
+import {
+  calculatedReading,
+  differClearly,
+  type Gauge,
+  isCalculated,
+  readCurvePoint,
+  type Reading,
+} from './points.ts';
 import { keepsUp } from './waits.ts';
 
 /** A step's shortest time. Half of it would be refused. */
@@ -29,6 +47,8 @@ export interface Gain {
   share?: number;
   /** In place of a share, if work grows stale before or after the change: what the pile does afterwards. */
   pile?: 'grows' | 'stops';
+  /** With a price: the dollars that it adds to a batch's bill, or else to a finished task. 0 within the noise. */
+  addedCost?: number;
 }
 
 export interface Help {
@@ -59,9 +79,7 @@ function listChanges(finding: ProcessFinding): Proposal[] {
   const { process, agents, fix, size } = finding;
   const { steps } = process;
   const speedUp = (index: number): Proposal | undefined =>
-    steps[index].seconds >= 2 * MIN_SECONDS
-      ? changeStep(process, index, { seconds: steps[index].seconds / 2 }, 'twice as fast')
-      : undefined;
+    steps[index].seconds >= 2 * MIN_SECONDS ? scaleTime(process, index, 1 / 2, 'twice as fast') : undefined;
   const longest = maxIndex(workSeconds(steps, 1));
   const strictest = maxIndex(
     steps.map(({ back, share, conflictAgents }) => (conflictAgents > 0 ? 0 : back * share)),
@@ -79,11 +97,16 @@ function listChanges(finding: ProcessFinding): Proposal[] {
   ];
   const crowding = blameCrowding(process, Math.max(2, agents))?.fix;
   const shortSize = finding.work === 'arrivals' && finding.keepsUp ? (finding.short?.size ?? 0) : 0;
+  const areWavesBlamed = finding.work === 'batch' && finding.secondsWithoutWaves !== undefined;
+  const otherFix = areWavesBlamed ? finding.diagnosis.cause?.fix : runsInWaves(process) && dropWaves(process);
+  const fixLabels = [fix, otherFix].flatMap((change) => (change ? change.label : []));
+  const isNew = (change?: Proposal | false): boolean => (change ? !fixLabels.includes(change.label) : false);
   const changes = [
     fix,
+    otherFix,
     paidStartSeconds(process) > 0 && halveStart(process),
-    crowding?.label !== fix?.label && crowding,
-    alternatives.find((change) => change && change.label !== fix?.label),
+    isNew(crowding) && crowding,
+    alternatives.find(isNew),
     shortSize > agents + 1 && resize(process, shortSize, `Run ${countAgents(shortSize)}`),
     speedUp(longest),
   ].flatMap((change) => change || []);
@@ -98,6 +121,11 @@ function relativeChange(before: Reading, after: Reading): number | undefined {
   const share = after.mean / before.mean - 1;
   if (isCalculated(before) && isCalculated(after)) return share;
   return Math.abs(share) >= MIN_SIMULATED_GAIN && differClearly(before, after) ? share : undefined;
+}
+
+async function measureAddedCost(gauge: Gauge, present: System, changed: System): Promise<number> {
+  const [before, after] = await Promise.all([readCost(gauge, present), readCost(gauge, changed)]);
+  return relativeChange(before, after) ? after.mean - before.mean : 0;
 }
 
 function chooseMeasure(finding: ProcessFinding): Help['measure'] {
@@ -151,7 +179,9 @@ export async function findHelp(gauge: Gauge, finding: ProcessFinding): Promise<H
     if (finding.growsStale) return [{ change, pile: 'stops' }];
     // More agents can hinder each other so much that arrivals have no mean time any more.
     if (measure === 'taskTime' && !(await keepsUp(gauge, system))) return [];
-    return [{ change, share: relativeChange(now, await readMeasure(gauge, finding, system)) }];
+    const share = relativeChange(now, await readMeasure(gauge, finding, system));
+    if (!hasPrice(process)) return [{ change, share }];
+    return [{ change, share, addedCost: await measureAddedCost(gauge, finding, system) }];
   }
   const gains = (await Promise.all(listChanges(finding).map(measureGain))).flat();
   if (finding.growsStale) return { measure, gains };

@@ -64,6 +64,9 @@ export const listLimits = (process: Process, agents: number): Limit[] =>
     )
     .filter(({ perHour }) => perHour < Infinity);
 
+export const listLaterLimits = (process: Process, agents: number): Limit[] =>
+  listLimits(process, agents).filter(({ step }) => step >= agentStepCount(process));
+
 /** Whether some tasks skip a limit after the hand-off, and so are finished however much piles up there. */
 export const canBypassPile = (process: Process): boolean =>
   process.steps

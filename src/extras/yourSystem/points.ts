@@ -9,6 +9,8 @@ import { plainScenario } from '../../engine/contract/demo.ts';
 import {
   agentCapacityPerHour,
   inWholePeriods,
+  isExponential,
+  isLogNormal,
   passesPerTask,
   type Process,
   SECONDS_PER_HOUR,
@@ -19,11 +21,13 @@ import {
 } from '../../engine/contract/processSteps.ts';
 import { exactThroughput, isExact } from '../../engine/modules/environments/workloads/process/formula.ts';
 import { isErlangPool, meanQueueLength } from './erlang.ts';
-import { agentSeconds, canBypassPile, handsOff, upperBound } from './limits.ts';
+import { agentSeconds, canBypassPile, ceilingOf, handsOff, listLimits, upperBound } from './limits.ts';
 
 const THROUGHPUT = 'environment.settledThroughput';
 const BATCH_SECONDS = 'environment.batchSeconds';
 const TASK_SECONDS = 'environment.settledTaskSeconds';
+const BILL = 'environment.batchCost';
+const COST_PER_TASK = 'environment.settledCostPerTask';
 export const WAIT_SECONDS = 'environment.settledWaitSeconds';
 export const STEP_WAIT_SECONDS = 'environment.settledStepWaitSeconds';
 export const BACKLOG_PER_HOUR = 'environment.backlogPerHour';
@@ -38,6 +42,8 @@ const USUAL_PASSES = 30_000;
 const MAX_PASSES = 300_000;
 /** A batch is repeated until about this many tasks have been simulated. */
 const BATCH_TASKS = 3000;
+/** A batch ends with its slowest tasks, so log-normal times need this many times the runs. */
+const LONG_TAIL_FACTOR = 3;
 /** Exponential times, rework and skipped steps make a small batch vary far more than ranges do. */
 const BATCH_SEEDS = { even: { min: 2, max: 120 }, uneven: { min: 2, max: 600 } };
 /** A queue's mean wait is about 7% off after this many tasks, divided by the square of its spare capacity. */
@@ -95,9 +101,10 @@ function longRunStudy({ process: given, agents }: System, measure: string[], tas
 function outputStudy({ process, agents }: System): Study {
   if (process.tasks > 0) {
     const isEven = process.steps.every(
-      ({ steady, spread, back, share }) => (steady || spread > 0) && back === 0 && share === 1,
+      (step) => !isExponential(step) && !isLogNormal(step) && step.back === 0 && step.share === 1,
     );
-    const seeds = clamp(Math.ceil(BATCH_TASKS / process.tasks), BATCH_SEEDS[isEven ? 'even' : 'uneven']);
+    const tasks = BATCH_TASKS * (process.steps.some(isLogNormal) ? LONG_TAIL_FACTOR : 1);
+    const seeds = clamp(Math.ceil(tasks / process.tasks), BATCH_SEEDS[isEven ? 'even' : 'uneven']);
     return {
       ...defineStudy({ process, agents }, { measure: [BATCH_SECONDS], seeds }),
       maxSeconds: Number.MAX_SAFE_INTEGER,
@@ -109,6 +116,19 @@ function outputStudy({ process, agents }: System): Study {
   const measure = handsOff(process) ? [THROUGHPUT, BACKLOG_PER_HOUR] : [THROUGHPUT];
   return longRunStudy({ process, agents }, measure, tasks);
 }
+
+/** The same runs as those of the output, measured for their cost. */
+const costStudy = (system: System): Study => ({
+  ...outputStudy(system),
+  measure: [system.process.tasks > 0 ? BILL : COST_PER_TASK],
+});
+
+/** Prices change no time, so a study of times leaves them out, and a new price keeps its points. */
+const withoutPrices = (process: Process): Process => ({
+  ...process,
+  agentPrice: 0,
+  steps: process.steps.map((step) => ({ ...step, price: 0 })),
+});
 
 /** The study of how long arriving tasks take. Only agents that keep up have such a mean. */
 function delayStudy(system: System): Study {
@@ -159,6 +179,8 @@ export interface Gauge {
   served(process: Process, agents: number): Promise<Reading>;
   /** The seconds from a task's arrival until it is done. */
   delay(process: Process, agents: number): Promise<Reading>;
+  /** A batch's bill, or else the dollars for each finished task. It is always simulated. */
+  cost(process: Process, agents: number): Promise<Reading>;
 }
 
 export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
@@ -170,7 +192,7 @@ export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
     return { mean: meanOf(outcomes), outcomes, means };
   }
   async function readOutput(process: Process, agents: number): Promise<Reading> {
-    const saturated = { ...process, arrivalsPerHour: 0 };
+    const saturated = { ...withoutPrices(process), arrivalsPerHour: 0 };
     if (isExact(saturated)) return calculatedReading(exactThroughput(saturated, agents));
     const reading = await read(outputStudy({ process: saturated, agents }));
     // Noise must not lift a long run above what its limits allow, or doubling one would seem to more than double it.
@@ -190,10 +212,22 @@ export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
       const { mean } = await output(process, agents);
       return process.tasks > 0 ? (SECONDS_PER_HOUR * process.tasks) / mean : mean;
     },
-    served: (process, agents) => read(outputStudy({ process, agents })),
+    served: (process, agents) => read(outputStudy({ process: withoutPrices(process), agents })),
     delay: (process, agents) =>
       isErlangPool(process)
         ? Promise.resolve(calculateDelay(process, agents))
-        : read(delayStudy({ process, agents })),
+        : read(delayStudy({ process: withoutPrices(process), agents })),
+    cost: (process, agents) => read(costStudy({ process, agents })),
   };
+}
+
+/** A point of the curve: a batch's seconds, or else the tasks finished in an hour, which cannot exceed the arrivals. */
+export async function readCurvePoint(gauge: Gauge, { process, agents }: System): Promise<Reading> {
+  const demand = process.arrivalsPerHour || Infinity;
+  // After a hand-off, tasks that skip an overloaded step are still finished, so endless work says nothing about arrivals.
+  const isOverloaded =
+    demand < Infinity && handsOff(process) && ceilingOf(listLimits(process, agents)) <= demand;
+  const reading = await (isOverloaded ? gauge.served(process, agents) : gauge.output(process, agents));
+  const cap = (value: number): number => Math.min(value, demand);
+  return { ...reading, mean: cap(reading.mean), outcomes: reading.outcomes.map(cap) };
 }

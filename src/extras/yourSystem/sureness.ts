@@ -1,7 +1,7 @@
 /** How far the size and the blame of a calculated answer depend on the times that the visitor has guessed. */
 import { formatNumber } from '../../engine/contract/format.ts';
 import { MAX_PROCESS_AGENTS, type Process } from '../../engine/contract/processSteps.ts';
-import { changeStep, countAgents } from './changes.ts';
+import { countAgents, scaleTime } from './changes.ts';
 import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';
 import type { ProcessFinding } from './teamSize.ts';
 import type { Gauge } from './points.ts';
@@ -10,10 +10,8 @@ import { findNeededSize } from './waits.ts';
 const FACTOR = 1.5;
 
 const varyEachTime = (process: Process): Process[] =>
-  process.steps.flatMap(({ seconds }, index) =>
-    [seconds / FACTOR, seconds * FACTOR].map(
-      (time) => changeStep(process, index, { seconds: time }, '').process,
-    ),
+  process.steps.flatMap((_, index) =>
+    [1 / FACTOR, FACTOR].map((factor) => scaleTime(process, index, factor, '').process),
   );
 
 function wordRange({ size, work }: ProcessFinding, sizes: readonly number[]): string {

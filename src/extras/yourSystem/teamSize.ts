@@ -3,12 +3,15 @@ import type { System } from '../../content/yourSystem/starts.ts';
 import {
   agentStepCount,
   hasConflicts,
+  hasPrice,
   MAX_PROCESS_AGENTS,
   type Process,
+  runsInWaves,
 } from '../../engine/contract/processSteps.ts';
-import { type Proposal, doubleLimits, raiseLimits } from './changes.ts';
-import { type Diagnosis, diagnose, sizeOf } from './diagnosis.ts';
-import { ceilingOf, type Limit, listLimits, tightestOf } from './limits.ts';
+import { type Proposal, doubleLimits, dropWaves, raiseLimits } from './changes.ts';
+import { readCost } from './cost.ts';
+import { type Diagnosis, diagnose, sizeOf, WORTHWHILE } from './diagnosis.ts';
+import { ceilingOf, listLaterLimits, listLimits, tightestOf } from './limits.ts';
 import { BACKLOG_PER_HOUR, differClearly, type Gauge, isCalculated, type Reading } from './points.ts';
 import { findFirstSize, type Survey, survey } from './survey.ts';
 import {
@@ -38,6 +41,8 @@ interface Basis extends System {
   /** The size that the headline names. Infinity if it names none. */
   size: number;
   fix?: Proposal;
+  /** With a price: the visitor's bill for a batch, or else their cost of a finished task. */
+  cost?: number;
 }
 
 /** Work never runs out, and each task keeps its agent or finds no tighter limit after leaving it. */
@@ -50,6 +55,8 @@ export interface EndlessFinding extends Basis {
 export interface BatchFinding extends Basis {
   work: 'batch';
   seconds: number;
+  /** The time without waves, if they are what holds the batch back. Its fix then removes them. */
+  secondsWithoutWaves?: number;
 }
 
 /** Its `size` is the fewest agents that keep up. */
@@ -124,15 +131,12 @@ function readGrowth({ mean, means }: Reading): number {
   return precision * Math.round(growth / precision);
 }
 
-const listLaterLimits = (process: Process, agents: number): Limit[] =>
-  listLimits(process, agents).filter(({ step }) => step >= agentStepCount(process));
-
 /** If the steps after the hand-off took no time, they would finish whatever the agents hand them, rework included. */
 function withoutLaterSteps(process: Process): Process {
   const steps = process.steps.map((step, index) =>
     index < agentStepCount(process)
       ? step
-      : { ...step, seconds: NO_TIME, extraSeconds: 0, limit: 0, rate: 0 },
+      : { ...step, seconds: NO_TIME, p95Seconds: 0, extraSeconds: 0, limit: 0, rate: 0 },
   );
   return { ...process, steps, handOffAfter: 0 };
 }
@@ -195,6 +199,24 @@ async function findEndless(gauge: Gauge, basis: Basis): Promise<EndlessFinding> 
   return { ...basis, work: 'endless', fixed: { ...found, gain } };
 }
 
+/** Waves are to blame if the visitor's batch gains clearly without them, and no less than from the other fix. */
+async function findBatch(gauge: Gauge, basis: Basis, own: Reading): Promise<BatchFinding> {
+  const { process, agents, fix } = basis;
+  const finding = { ...basis, work: 'batch', seconds: own.mean } as const;
+  if (!runsInWaves(process)) return finding;
+  const change = dropWaves(process);
+  const [free, fixed] = await Promise.all([
+    gauge.output(change.process, agents),
+    fix ? gauge.output(fix.process, agents) : own,
+  ]);
+  const gainsClearly = own.mean >= WORTHWHILE * free.mean && differClearly(own, free);
+  const isBlamed =
+    gainsClearly &&
+    free.mean <= fixed.mean &&
+    !(await growsStale(gauge, { process: change.process, agents }));
+  return isBlamed ? { ...finding, fix: change, secondsWithoutWaves: free.mean } : finding;
+}
+
 export async function findProcess(gauge: Gauge, system: System): Promise<ProcessFinding> {
   const { process, agents } = system;
   const own = await gauge.output(process, agents);
@@ -207,8 +229,9 @@ export async function findProcess(gauge: Gauge, system: System): Promise<Process
     isCalculated: isCalculated(own),
     size: sizeOf(diagnosis),
     fix: diagnosis.cause?.fix,
+    ...(hasPrice(process) && { cost: (await readCost(gauge, system)).mean }),
   };
-  if (process.tasks > 0) return { ...basis, work: 'batch', seconds: own.mean };
+  if (process.tasks > 0) return findBatch(gauge, basis, own);
   if (process.arrivalsPerHour > 0) return findArrivals(gauge, basis);
   return (await findPile(gauge, basis)) ?? findEndless(gauge, basis);
 }

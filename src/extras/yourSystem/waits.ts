@@ -3,6 +3,7 @@ import { maxIndex, sum } from 'd3';
 import type { System } from '../../content/yourSystem/starts.ts';
 import {
   MAX_PROCESS_AGENTS,
+  relativeVariance,
   type Process,
   SECONDS_PER_HOUR,
   withUsualConflicts,
@@ -51,13 +52,12 @@ export const findNeededSize = (gauge: Gauge, process: Process, peak: number): Pr
 
 /** The line that a limit would have on its own. It serves only to share the measured wait among the limits. */
 function estimateLine({ steps, arrivalsPerHour }: Process, { step, key, perHour }: Limit): number {
-  const { limit, rate, uses, steady, spread } = steps[step];
+  const { limit, rate, uses } = steps[step];
   const load = Math.min(1 - ROUNDING, arrivalsPerHour / perHour);
   // A bucket is one steady server, whose line shows only beyond the passes that it holds.
   if (key === 'rate') return (meanQueueLength(1, load) / 2) * load ** (2 * (rate / uses - 1));
-  // Allen and Cunneen's factor, from the variance of a time with a mean of 1.
-  const variance = spread > 0 ? (spread * spread) / 3 : 1;
-  return (meanQueueLength(limit, limit * load) * (1 + (steady ? 0 : variance))) / 2;
+  // Allen and Cunneen's factor.
+  return (meanQueueLength(limit, limit * load) * (1 + relativeVariance(steps[step]))) / 2;
 }
 
 /** Only agents that keep up have such means. */

@@ -2,7 +2,7 @@
 import { least } from 'd3';
 import { say, type Wording } from '../../content/examples/finding.ts';
 import type { System } from '../../content/yourSystem/starts.ts';
-import { formatNumber } from '../../engine/contract/format.ts';
+import { formatMoney, formatNumber } from '../../engine/contract/format.ts';
 import {
   hasConflicts,
   MAX_PROCESS_AGENTS,
@@ -18,6 +18,7 @@ import {
   MAX_READABLE_COUNT,
 } from '../../engine/contract/processText.ts';
 import { type Proposal, countAgents } from './changes.ts';
+import { priceOfRework } from './cost.ts';
 import { WORTHWHILE } from './diagnosis.ts';
 import type {
   ArrivalsFinding,
@@ -143,6 +144,14 @@ function wordFix({ fix, fixed, diagnosis, size }: EndlessFinding, colour: number
   return movesBend ? say`${opening} let up to ${formatNumber(reach)} agents help.` : [];
 }
 
+/** What a task costs, and how much of that goes into passes that are repeated. Empty without a price. */
+function wordCost({ process, agents, cost }: EndlessFinding): Wording {
+  if (cost === undefined) return [];
+  const rework = priceOfRework(process.steps, agents);
+  const part = rework >= NEGLIGIBLE * cost && `, of which repeated steps take ${formatMoney(rework, '$', 2)}`;
+  return say` A finished task costs ${formatMoney(cost)}${part}.`;
+}
+
 function wordBatchSize(finding: BatchFinding): Wording {
   const { diagnosis, size, agents, process } = finding;
   const { shape, cause } = diagnosis;
@@ -175,11 +184,19 @@ export function wordRepeats({ process: { steps, tasks }, agents }: System, perHo
   return ` The quota allows ${batches} ${formatPeriod(quota.rateSeconds)}.`;
 }
 
-function wordBatch(finding: BatchFinding): Wording {
-  const { agents, process, seconds } = finding;
+/** What holds the batch back. */
+function wordBatchCause(finding: BatchFinding, colour: number): Wording {
+  const { secondsWithoutWaves } = finding;
+  if (secondsWithoutWaves === undefined) return wordBatchSize(finding);
+  return say`Each wave waits for its slowest task: ${bold('without waves', colour)}, it would take ${formatStepTime(secondsWithoutWaves, 2)}.`;
+}
+
+function wordBatch(finding: BatchFinding, colour: number): Wording {
+  const { agents, process, seconds, cost } = finding;
+  const bill = cost !== undefined && `, for ${formatMoney(cost)}`;
   const who = agents === 1 ? 'Your agent finishes' : `Your ${countAgents(agents)} finish`;
   const what = process.tasks === 1 ? 'the task' : `the ${formatNumber(process.tasks)} tasks`;
-  return say`${who} ${what} in about ${formatStepTime(seconds, 2)}.\n${wordBatchSize(finding)}${wordRepeats(finding, finding.rate)}`;
+  return say`${who} ${what} in about ${formatStepTime(seconds, 2)}${bill}.\n${wordBatchCause(finding, colour)}${wordRepeats(finding, finding.rate)}`;
 }
 
 /** The fix for too many arrivals may also raise limits at steps that the headline has not blamed. */
@@ -296,10 +313,11 @@ export function wordProcess(finding: ProcessFinding, hasFixLine = true): Wording
   // The most arrivals that any team copes with is a figure from before the pile.
   const isOverloaded = finding.work === 'arrivals' && finding.size === Infinity;
   if (finding.growsStale && !isOverloaded) return wordStale(finding);
-  if (finding.work === 'batch') return wordBatch(finding);
+  if (finding.work === 'batch') return wordBatch(finding, colour);
   if (finding.work === 'arrivals') return wordArrivals(finding, colour);
   if (finding.work === 'pile') return wordPile(finding);
-  return say`${wordOutput(finding)}${wordFix(finding, colour)}`;
+  const fix = wordFix(finding, colour);
+  return say`${wordOutput(finding)}${fix.length > 0 ? fix : wordCost(finding)}`;
 }
 
 /** For a headline without the table of steps beside it: "With 2 at once in Review". */

@@ -27,7 +27,7 @@ export const entryWords: Readonly<Record<string, string>> = {
   turned: 'hacked compromised prompt injection spreads hijacked malicious email web page infect',
   architecture: 'research paper study evidence benchmark results',
   'your-system':
-    'my own agents, how many agents should I run, coding agents, parallel sessions, Claude Code sessions, subagents, test queue, CI queue, merge queue, merge conflicts, code review, reviewers, pull requests pile up, rate limit, API quota, tokens per minute limit, token limit, 429, where is my bottleneck, waiting, capacity planning, staffing, support desk, tickets, backlog, batch of documents, keep up, calculator, estimate, recommend, advice',
+    'my own agents, how many agents should I run, coding agents, parallel sessions, Claude Code sessions, subagents, test queue, CI queue, merge queue, merge conflicts, code review, reviewers, pull requests pile up, rate limit, API quota, tokens per minute limit, token limit, 429, where is my bottleneck, waiting, capacity planning, staffing, support desk, tickets, backlog, batch of documents, nightly batch, bill, cost per task, waves, async, straggler, slowest task, p95, keep up, calculator, estimate, recommend, advice',
   'design-a-team':
     'build my own team, make a multi-agent system, combine architecture protocol and learning, which design is best, mix and match',
   'how-far':

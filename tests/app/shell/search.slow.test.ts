@@ -23,6 +23,8 @@ it.each([
   ['context window', 'example=subagent-cost'],
   ['context window', 'parameter=contextTokens'],
   ['overflow', 'parameter=contextTokens'],
+  ['async', 'parameter=waves'],
+  ['async', 'your-system'],
   ['compaction', 'example=subagent-cost'],
   ['prompt cache', 'example=subagent-cost'],
   ['step accuracy', 'example=sequential-task'],
@@ -199,12 +201,17 @@ it.each([
   'tokens per minute limit',
   'support desk staffing',
   'where is my bottleneck',
+  'waves',
 ])('"%s" leads to Your system', (query) => {
   expect(
     search(query)
       .slice(0, 2)
       .map(({ target }) => target),
   ).toContain('your-system');
+});
+
+it('"straggler" finds waves right after the fault, the example and the term of that name', () => {
+  expect(search('straggler')[3].target).toContain('parameter=waves');
 });
 
 it('offers the import for a spreadsheet', () => {

@@ -63,6 +63,40 @@ test('a bad entry keeps the answer and the other fields, and a good one is read 
   await expect(headlineOf(page)).toContainText('Review');
 });
 
+test('a nightly batch gets its time and its bill, with and without waves', async ({ playground, page }) => {
+  await playground.open('your-system');
+  await playground.click('New system');
+  await page.getByRole('combobox', { name: 'Work' }).selectOption('batch');
+  await enter(page, 'Tasks in the batch', '60');
+  await enter(page, 'Time of Do the task', '6 min, p95 25 min');
+  await expect(page.getByRole('list', { name: 'Steps' })).toContainText('the mean is 8.74 min');
+  await playground.click('More about Do the task');
+  await enter(page, 'Cost of Do the task', '1.5M tokens at $3/M');
+  await enter(page, 'Cost of each agent an hour', '$2');
+  // A separate simulation of 20,000 such batches gives 85 min and $293, and in waves 186 min and $320.
+  await expect(headlineOf(page)).toContainText(/in about 8[3-7] min, for \$29[2-4]\./);
+  await page.getByRole('combobox', { name: 'Agents start a task' }).selectOption('waves');
+  const inWaves = /in about 3(\.[12])? h, for \$3(18|19|20|21)\.\s+Each wave waits for its slowest task/;
+  await expect(headlineOf(page)).toContainText(inWaves);
+  await expect(curveOf(page).nth(1)).toContainText('Bill of the batch');
+
+  await enter(page, 'Time of Do the task', '6 min, p95 5 min');
+  await expect(page.getByRole('alert')).toContainText(/^Time: .* expected a p95 from the median of 6 min/);
+  await expect(headlineOf(page)).toContainText(inWaves);
+  await page.keyboard.press('Escape');
+
+  await helpOf(page)
+    .getByRole('button', { name: /^Without waves 5\d% sooner, −\$2\d/ })
+    .click();
+  await expect(page.getByRole('combobox', { name: 'Agents start a task' })).toHaveValue('free');
+  await playground.click('Undo');
+  await expect(headlineOf(page)).toContainText(inWaves);
+  await page.reload();
+  await expect(headlineOf(page)).toContainText(inWaves);
+  await playground.click('More about Do the task');
+  await expect(fieldOf(page, 'Cost of Do the task')).toHaveValue('1.5M tokens at $3/M');
+});
+
 test('a new step takes the focus, and its name stays text in the page and its exports', {
   tag: '@all',
 }, async ({ playground, page }) => {

@@ -159,6 +159,19 @@ test('Your system’s slide is copied from another tab, and names the step of it
   await expect(page.getByRole('tab', { name: 'Scaling' })).toHaveAttribute('aria-selected', 'true');
 });
 
+test('the slide of a priced system has its cost as a second curve', async ({ playground, page }) => {
+  await watchSlide(page);
+  await playground.open('your-system');
+  await playground.click('More about Write code');
+  await page.getByRole('textbox', { name: 'Cost of Write code' }).fill('$3');
+  await page.keyboard.press('Enter');
+  const saved = page.waitForEvent('download');
+  await choose(playground, 'Slide');
+  await saved;
+  // A quarter of the test runs send the task back to that step, so it has 4/3 passes and more with conflicts.
+  expect(await readSlide(page)).toMatch(/Tasks an hour.*Cost per finished task.*\$4\.\d\d/);
+});
+
 test('a slide about a selected loser has its reason and its tests, and without a reason says so', async ({
   playground,
   page,

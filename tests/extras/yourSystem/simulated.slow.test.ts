@@ -1,7 +1,6 @@
 import { expect, it } from 'vitest';
 import { starts } from '../../../src/content/yourSystem/starts.ts';
-import { readCurvePoint } from '../../../src/extras/yourSystem/curve.ts';
-import { differClearly } from '../../../src/extras/yourSystem/points.ts';
+import { differClearly, readCurvePoint } from '../../../src/extras/yourSystem/points.ts';
 import { answer, openGauge, system } from './answer.ts';
 
 const start = (label: string) => starts.find((one) => one.label === label)!;

@@ -30,6 +30,11 @@ function findCurve({ hidden }: SlideSources): GetFigure | undefined {
   return listFigures(hidden.querySelector('.slide-curve') ?? hidden).at(0);
 }
 
+function findSecondCurve({ hidden }: SlideSources): GetFigure | undefined {
+  const place = hidden.querySelector('.slide-second-curve');
+  return place ? listFigures(place).at(0) : undefined;
+}
+
 /** Whether the headline and the causes belong to the present settings. */
 export function isMeasured(state: PlaygroundState, parts: SlideParts): boolean {
   if (isReplacingRun(state) || state.edits.length > 0 || state.dragged) return false;
@@ -95,6 +100,7 @@ export function readSlide(sources: SlideSources): Slide {
     arrange:
       arrange ?? ((room) => ({ columns: shape ? arrangePanes(pictures.length, shape, room).columns : 1 })),
     curve: findCurve(sources),
+    secondCurve: findSecondCurve(sources),
     causes,
     card: readCard(state, palette),
     caveat: caveats.filter(Boolean).join(' '),

@@ -4,7 +4,7 @@ import { Fragment, type ReactNode, useEffect, useId } from 'react';
 import { useStore } from 'zustand';
 import { createStore } from 'zustand/vanilla';
 import { starts } from '../../../content/yourSystem/starts.ts';
-import { MAX_PROCESS_AGENTS } from '../../../engine/contract/processSteps.ts';
+import { hasPrice, MAX_PROCESS_AGENTS } from '../../../engine/contract/processSteps.ts';
 import { Select } from '../../../app/common/controls/Select.tsx';
 import { Slider } from '../../../app/common/controls/Slider.tsx';
 import { openHelp } from '../../../app/common/store/dialogs.ts';
@@ -14,10 +14,11 @@ import { openStep, openStepStore } from '../../../app/views/environment/store/op
 import { useController } from '../../../app/playground/context.ts';
 import { useShows } from '../../../app/playground/host.ts';
 import { closeMeasuredField } from './MeasuredField.tsx';
+import { CostCurve } from './ProcessCurve.tsx';
 import { StepTable } from './StepTable.tsx';
 import { isSameProcess } from './store/answerFeed.ts';
 import { type Sheet, sheetStore, shownSystem, startFrom } from './store/editing.ts';
-import { useAnswer, useSliderOf } from './useProcess.ts';
+import { useAnswer, useSliderOf, useTable } from './useProcess.ts';
 import { WhatWouldHelp } from './WhatWouldHelp.tsx';
 import { WorkField } from './WorkField.tsx';
 
@@ -98,6 +99,7 @@ function StepsAndWork(): ReactNode {
 }
 
 function LeftOut(): ReactNode {
+  const isPriced = hasPrice(useTable());
   return (
     <p className="process-caveat">
       We count tasks, and{' '}
@@ -108,7 +110,7 @@ function LeftOut(): ReactNode {
       >
         leave out
       </button>{' '}
-      their quality, refusals at a limit, working hours and prices.
+      their quality, refusals at a limit and working hours.{!isPriced && ' Unfold a step for its cost.'}
     </p>
   );
 }
@@ -125,12 +127,18 @@ export function ProcessEditor(): ReactNode {
   );
 }
 
-const sheetNames: Record<Sheet, string> = { picture: 'Picture', steps: 'Steps', help: 'What would help?' };
+const sheetNames: Record<Sheet, string> = {
+  picture: 'Picture',
+  steps: 'Steps',
+  cost: 'Cost',
+  help: 'What would help?',
+};
 
-/** The sheets on offer and the one on screen. What would help waits with the curve while the answer is hidden. */
+/** The sheets on offer and the one on screen. The cost and the changes wait with the curve while the answer is hidden. */
 function useSheets(): { sheets: Sheet[]; shown: Sheet } {
   const chosen = useStore(sheetStore);
-  const sheets: Sheet[] = useShows('curves') ? ['picture', 'steps', 'help'] : ['picture', 'steps'];
+  const answers: Sheet[] = hasPrice(useTable()) ? ['cost', 'help'] : ['help'];
+  const sheets: Sheet[] = ['picture', 'steps', ...(useShows('curves') ? answers : [])];
   return { sheets, shown: sheets.includes(chosen) ? chosen : 'picture' };
 }
 
@@ -171,6 +179,12 @@ export function ProcessDock(): ReactNode {
 export function ProcessSheet(): ReactNode {
   const { shown } = useSheets();
   if (shown === 'picture') return null;
+  if (shown === 'cost')
+    return (
+      <div className="process process-sheet">
+        <CostCurve />
+      </div>
+    );
   return (
     <div key={shown} className="process process-sheet" onFocus={preloadStudyWorkers}>
       {shown === 'help' ? (

@@ -16,11 +16,14 @@ export function ProcessHeadline(): ReactNode {
   const wording = isOnSlide ? nameStepOfFix(headline.wording, finding?.fix) : headline.wording;
   return (
     <Headline headline={{ ...headline, wording }} className="process-headline">
-      {canMeasure && finding?.work === 'endless' && finding.diagnosis.shape === 'linear' && (
-        <>
-          {'\n'}If yours do not, <MeasuredLink>add what you measured</MeasuredLink>.
-        </>
-      )}
+      {canMeasure &&
+        finding?.work === 'endless' &&
+        finding.diagnosis.shape === 'linear' &&
+        finding.cost === undefined && (
+          <>
+            {'\n'}If yours do not, <MeasuredLink>add what you measured</MeasuredLink>.
+          </>
+        )}
     </Headline>
   );
 }

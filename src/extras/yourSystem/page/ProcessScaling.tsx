@@ -3,11 +3,19 @@ import { MenuItem } from '../../../app/common/MenuItems.tsx';
 import { ViewMenuItems } from '../../../app/common/ViewMenuItems.tsx';
 import { useController } from '../../../app/playground/context.ts';
 import { AddMeasuredData } from '../../../app/playground/scaling/MeasuredControls.tsx';
-import { ProcessCurve } from './ProcessCurve.tsx';
+import { CostCurve, ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessHeadline } from './ProcessHeadline.tsx';
 import { useAnswer } from './useProcess.ts';
 import { WhatWouldHelp } from './WhatWouldHelp.tsx';
 import { useAllows } from '../../../app/playground/host.ts';
+
+/** What stands under the curve on the Run tab. */
+export const ProcessCompanion = (): ReactNode => (
+  <>
+    <CostCurve />
+    <WhatWouldHelp />
+  </>
+);
 
 /** The Scaling tab of a process: the Run tab's answer, with the curve in the picture's room. */
 export function ProcessScaling(): ReactNode {
@@ -29,6 +37,7 @@ export function ProcessScaling(): ReactNode {
         <ProcessHeadline />
       </div>
       <ProcessCurve />
+      <CostCurve />
       <div className="process-advice">
         <WhatWouldHelp />
         {sureness && <p className="muted">{sureness}</p>}

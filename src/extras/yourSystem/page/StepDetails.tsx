@@ -1,7 +1,7 @@
 import { ArrowDown, ArrowUp } from 'lucide-react';
 import type { ReactNode } from 'react';
 import { useStore } from 'zustand';
-import type { Step } from '../../../engine/contract/processSteps.ts';
+import { MAX_P95_RATIO, type Step } from '../../../engine/contract/processSteps.ts';
 import { formatAmount, formatStepTime } from '../../../engine/contract/processText.ts';
 import { DraftInput } from '../../../app/common/controls/DraftInput.tsx';
 import { Select } from '../../../app/common/controls/Select.tsx';
@@ -10,7 +10,16 @@ import { showError } from '../../../app/common/store/errors.ts';
 import { openStep } from '../../../app/views/environment/store/openStep.ts';
 import { useController } from '../../../app/playground/context.ts';
 import { reviseTable, shownSystem, throwWithoutPath } from './store/editing.ts';
-import { formatAllowance, moveStep, type Table } from './store/steps/table.ts';
+import { formatPrice, formatTypedPrice, parsePrice } from './store/steps/prices.ts';
+import {
+  formatAllowance,
+  moveStep,
+  type Row,
+  type Table,
+  tokensOfLimit,
+  withPrice,
+  withUses,
+} from './store/steps/table.ts';
 import { formatTypedShare, parseAgents, parseShare, parseSlowdown, parseUses } from './store/steps/typing.ts';
 import { useRanges, useSliderOf, useTable } from './useProcess.ts';
 import { bringIntoView } from '../../../app/common/hostPage.ts';
@@ -32,6 +41,24 @@ export function useStepSetter(index: number): (values: Partial<Step>) => Promise
     if (changed.length > 0) await controller.apply({ set }).catch(throwWithoutPath);
   };
 }
+
+/** Changes a row together with its notes, as one undo step. */
+export function useRowReviser(index: number): (revise: (row: Row) => Row) => Promise<void> {
+  const controller = useController();
+  return (revise) =>
+    reviseTable(controller, (latest) => ({
+      ...latest,
+      steps: latest.steps.with(index, revise(latest.steps[index])),
+    }));
+}
+
+/** The times that a median may have beside its 95th percentile. */
+const listTimeStops = ({ seconds, p95Seconds }: Step): number[] =>
+  p95Seconds > 0
+    ? [...new Set([...TIME_STOPS, seconds, p95Seconds])]
+        .filter((stop) => stop <= p95Seconds && MAX_P95_RATIO * stop >= p95Seconds)
+        .sort((a, b) => a - b)
+    : TIME_STOPS;
 
 function revealRow(details: HTMLElement | null): void {
   bringIntoView(details?.parentElement);
@@ -109,12 +136,37 @@ function ConflictFields({ process, index }: StepProps): ReactNode {
   );
 }
 
+function PriceField({ process, index }: StepProps): ReactNode {
+  const step = process.steps[index];
+  const revise = useRowReviser(index);
+  const rangeOf = useRanges();
+  const tokens = tokensOfLimit(step);
+  function setPrice(typed: string): Promise<void> {
+    const price = parsePrice(typed, tokens, rangeOf('price'));
+    return revise((row) => withPrice(row, price));
+  }
+  return (
+    <div>
+      Each time costs
+      <DraftInput
+        name={`Cost of ${step.name}`}
+        className="process-field process-price"
+        text={formatPrice(step)}
+        placeholder={tokens ? '$4.50, or $3/M tokens' : '$4.50, or 1.5M at $3/M'}
+        onCommit={setPrice}
+      />
+      {step.tokenPrice && <span className="muted">= {formatTypedPrice(step.price)}</span>}
+    </div>
+  );
+}
+
 /** The fields that unfold from a step's row. */
 export function StepDetails({ process, index }: StepProps): ReactNode {
   const { steps } = process;
   const step = steps[index];
   const set = useStepSetter(index);
   const rangeOf = useRanges();
+  const revise = useRowReviser(index);
   const time = useSliderOf(`environment.seconds${index + 1}`);
   const field = (key: keyof Step, name: string, text: string, read: (typed: string) => number): ReactNode => (
     <DraftInput
@@ -124,6 +176,10 @@ export function StepDetails({ process, index }: StepProps): ReactNode {
       onCommit={(typed) => set({ [key]: read(typed) })}
     />
   );
+  function setUses(typed: string): Promise<void> {
+    const uses = parseUses(typed, step.rate, rangeOf('uses'));
+    return revise((row) => withUses(row, uses));
+  }
   const checkbox = (key: 'steady' | 'resets', label: string): ReactNode => (
     <label>
       <input
@@ -140,20 +196,24 @@ export function StepDetails({ process, index }: StepProps): ReactNode {
         label="Time"
         unit="s"
         {...rangeOf('seconds')}
-        stops={TIME_STOPS}
+        stops={listTimeStops(step)}
         value={step.seconds}
         {...time}
       />
       {step.rate > 0 && (
         <div>
           Each time uses{' '}
-          {field('uses', 'Amount of the limit that each time uses', formatAmount(step.uses), (typed) =>
-            parseUses(typed, step.rate, rangeOf('uses')),
-          )}{' '}
+          <DraftInput
+            name="Amount of the limit that each time uses"
+            className="process-field process-uses"
+            text={formatAmount(step.uses)}
+            onCommit={setUses}
+          />{' '}
           of the {formatAllowance(step)}
         </div>
       )}
       {step.rate > 0 && checkbox('resets', 'It resets all at once, instead of refilling evenly')}
+      <PriceField process={process} index={index} />
       <div>
         {field('share', 'Share of tasks that take the step', formatTypedShare(step.share), (typed) =>
           parseShare('Share of tasks', typed, rangeOf('share')),

@@ -3,7 +3,9 @@ import { type ClipboardEvent, type ReactNode, useEffect, useRef, useState } from
 import { useStore } from 'zustand';
 import {
   agentStepCount,
+  isLogNormal,
   MAX_STEPS,
+  meanSeconds,
   type Process,
   SECONDS_PER_HOUR,
 } from '../../../engine/contract/processSteps.ts';
@@ -13,20 +15,23 @@ import { Select } from '../../../app/common/controls/Select.tsx';
 import { showError } from '../../../app/common/store/errors.ts';
 import { openStep, openStepStore } from '../../../app/views/environment/store/openStep.ts';
 import { useController } from '../../../app/playground/context.ts';
-import { StepDetails, useStepSetter } from './StepDetails.tsx';
+import { StepDetails, useRowReviser, useStepSetter } from './StepDetails.tsx';
 import { reviseTable, shownSystem } from './store/editing.ts';
 import { type Column, hasSeveralCells, pasteRows, replacesSteps } from './store/pastedRows.ts';
 import {
   createRow,
   formatEnds,
+  formatTime,
   hasTypedRange,
   lacksTokens,
   readLimit,
+  shareTokens,
   type Table,
   withTime,
   workOf,
 } from './store/steps/table.ts';
-import { formatTypedShare, parseName, parseTime, readBudget, unitOfTime } from './store/steps/typing.ts';
+import { formatTypedPrice } from './store/steps/prices.ts';
+import { formatTypedShare, parseName, parseStepTime, readBudget, unitOfTime } from './store/steps/typing.ts';
 import { useRanges, useTable } from './useProcess.ts';
 import './stepTable.css';
 
@@ -36,6 +41,10 @@ function listNotes({ steps, tasks }: Table, index: number, isOpen: boolean): str
   const { share, back, backTo, conflictAgents, extraSeconds, rate, rateSeconds, resets, uses, steady } = step;
   const conflicts = conflictAgents > 0 ? ` conflict if there are ${conflictAgents} agents, and go` : '';
   const assumed = step.isAssumed && !steady && `assumed to vary from ${formatEnds(step, 2).join(' to ')}`;
+  // The field is too narrow for both times.
+  const tail =
+    isLogNormal(step) &&
+    `1 in 20 takes over ${formatStepTime(step.p95Seconds)}, so the mean is ${formatStepTime(meanSeconds(step), 3)}`;
   // This lets a batch finish sooner than its tasks divided by the rate.
   const headStart = tasks > 0 && rate > 0 && 'the allowance starts full';
   const hidden = [
@@ -48,9 +57,10 @@ function listNotes({ steps, tasks }: Table, index: number, isOpen: boolean): str
     back > 0 && `${formatTypedShare(back)}${conflicts} back to ${steps[backTo - 1].name}`,
     extraSeconds > 0 && `${formatStepTime(extraSeconds)} slower for each other agent`,
     steady && 'always the same time',
+    step.price > 0 && `costs ${formatTypedPrice(step.price)} each time`,
   ];
   const question = lacksTokens(step) && 'type how many tokens it uses each time';
-  return [assumed, headStart, question, ...(isOpen ? [] : hidden)].flatMap((note) => note || []);
+  return [assumed, tail, headStart, question, ...(isOpen ? [] : hidden)].flatMap((note) => note || []);
 }
 
 interface StepRowProps {
@@ -64,28 +74,27 @@ function StepRow({ process, index, focusField }: StepRowProps): ReactNode {
   const controller = useController();
   const step = process.steps[index];
   const set = useStepSetter(index);
+  const revise = useRowReviser(index);
   const rangeOf = useRanges();
   const isOpen = useStore(openStepStore).index === index;
   const notes = listNotes(process, index, isOpen);
   function setTime(typed: string): Promise<void> {
     const shown = step.seconds * (hasTypedRange(step) ? 1 + step.spread : 1);
-    const time = parseTime(typed, unitOfTime(shown), rangeOf('seconds'));
+    const time = parseStepTime(typed, unitOfTime(shown), rangeOf('seconds'));
     return reviseTable(controller, (latest) => ({
       ...latest,
       steps: latest.steps.with(index, withTime(latest.steps[index], time, workOf(latest))),
     }));
   }
   async function setLimit(typed: string): Promise<void> {
-    const limits = readLimit(typed, step, rangeOf);
+    const typedLimits = readLimit(typed, step, rangeOf);
+    const limits = { ...typedLimits, uses: shareTokens({ ...step, ...typedLimits }).uses };
+    const hasUsesOfPrice = limits.uses !== typedLimits.uses;
     // A limit on another thing is a new one, so it does not act on the running simulation.
     if (limits.budget === step.budget) await set(limits);
-    else
-      await reviseTable(controller, (latest) => ({
-        ...latest,
-        steps: latest.steps.with(index, { ...latest.steps[index], ...limits }),
-      }));
+    else await revise((row) => ({ ...row, ...limits }));
     // A rate means nothing until the visitor has seen how much of it a pass is taken to use.
-    const asksForUses = readBudget(typed) !== undefined;
+    const asksForUses = readBudget(typed) !== undefined && !hasUsesOfPrice;
     if (asksForUses || (limits.rate > 0 && (step.rate === 0 || limits.uses !== step.uses))) openStep(index);
     if (asksForUses) focusField(index, 'uses');
   }
@@ -117,7 +126,7 @@ function StepRow({ process, index, focusField }: StepRowProps): ReactNode {
         name={`Time of ${step.name}`}
         className="process-field process-time"
         describedBy="process-time-hint"
-        text={hasTypedRange(step) ? formatEnds(step).join('–') : formatStepTime(step.seconds)}
+        text={formatTime(step)}
         onPaste={(event) => paste(event, 'time')}
         onCommit={setTime}
       />
@@ -134,7 +143,7 @@ function StepRow({ process, index, focusField }: StepRowProps): ReactNode {
         type="button"
         className="icon-button"
         aria-label={`More about ${step.name}`}
-        title="Rework, skipping, slowdowns and more"
+        title="Cost, rework, skipping, slowdowns and more"
         aria-expanded={isOpen}
         onClick={() => openStep(isOpen ? null : index)}
       >
@@ -191,7 +200,10 @@ export function StepTable(): ReactNode {
     focusField(steps.length, 'name');
   }
   return (
-    <div className="process-table" data-ranges={steps.some(hasTypedRange)}>
+    <div
+      className="process-table"
+      data-ranges={steps.some((step) => hasTypedRange(step) || isLogNormal(step))}
+    >
       <div className="process-head" aria-hidden>
         <span className="process-heading">Step</span>
         <span className="process-heading">Takes</span>
@@ -200,7 +212,7 @@ export function StepTable(): ReactNode {
           Type a name, or paste rows of a spreadsheet
         </span>
         <span className="process-hint" id="process-time-hint">
-          Takes: “4 min”, “10-30 min” or “exactly 1 h”
+          “4 min”, “10-30 min” or “6 min, p95 25 min”
         </span>
         <span className="process-hint" id="process-limit-hint">
           Limit: “2”, “50 a min” or “none”

@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { formatNumber } from '../../../engine/contract/format.ts';
+import { formatMoney, formatNumber } from '../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../engine/contract/processText.ts';
 import type { Gain, Help } from '../help.ts';
 import { listLimits } from '../limits.ts';
@@ -52,6 +52,11 @@ function formatGain({ share, pile }: Gain, measure?: Help['measure']): string {
   return `${formatNumber(Math.abs(percent))}% ${percent > 0 ? more : less}`;
 }
 
+function formatAddedCost(dollars: number): string {
+  if (dollars === 0) return '±$0';
+  return `${dollars > 0 ? '+' : ''}${formatMoney(dollars, '$', 2)}`;
+}
+
 /** Up to four changes with their gains. A click applies one. */
 export function WhatWouldHelp(): ReactNode {
   const controller = useController();
@@ -66,14 +71,18 @@ export function WhatWouldHelp(): ReactNode {
   const fixLabel = curve?.hasFix ? finding?.fix?.label : undefined;
   // The forecast answers that question from measurements.
   const gains = (help?.gains ?? []).filter(({ change }) => !comparison?.forecast || !change.isDoubling);
-  const caption = help && finding ? describePresent(help, finding) : !error && 'Measuring…';
+  const isPriced = gains.some(({ addedCost }) => addedCost !== undefined);
+  const costCaption = isPriced && finding?.work !== 'batch' ? ' Dollars are per task.' : '';
+  const caption = help && finding ? describePresent(help, finding) + costCaption : !error && 'Measuring…';
   const benefitOf = ({ share = 0 }: Gain): number => Math.max(0, isTime ? -share : share);
   const longest = Math.max(1, ...gains.map(benefitOf));
   const rows = gains.map(
     (gain): ResultRow => ({
       label: gain.change.label,
       bar: gain.share === undefined ? undefined : [0, benefitOf(gain) / longest],
-      value: formatGain(gain, help?.measure),
+      value:
+        formatGain(gain, help?.measure) +
+        (gain.addedCost === undefined ? '' : `, ${formatAddedCost(gain.addedCost)}`),
       tone: gain.change.label === fixLabel ? 'line' : undefined,
     }),
   );
@@ -89,6 +98,7 @@ export function WhatWouldHelp(): ReactNode {
       className="process-help"
       aria-label="What would help?"
       data-time={isTime}
+      data-priced={isPriced}
       data-doubted={isDoubted}
       aria-busy={isStale && !error}
     >

@@ -1,14 +1,17 @@
 import { type ReactNode, useId } from 'react';
+import { useStore } from 'zustand';
 import { formatNumber } from '../../../engine/contract/format.ts';
-import { SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
+import { hasPrice, SECONDS_PER_HOUR } from '../../../engine/contract/processSteps.ts';
 import { formatRate, formatStepTime } from '../../../engine/contract/processText.ts';
 import { periodOfArrivals } from '../wording.ts';
 import { DraftInput } from '../../../app/common/controls/DraftInput.tsx';
 import { Select } from '../../../app/common/controls/Select.tsx';
 import { showError } from '../../../app/common/store/errors.ts';
+import { openStepStore } from '../../../app/views/environment/store/openStep.ts';
 import { useController } from '../../../app/playground/context.ts';
 import { currentSettings } from '../../../app/playground/store/state.ts';
 import { reviseTable } from './store/editing.ts';
+import { formatTypedPrice, parseAgentPrice } from './store/steps/prices.ts';
 import { type Table, withWork, type Work, workOf } from './store/steps/table.ts';
 import { parseBatch, parseStart, parseTaskRate } from './store/steps/typing.ts';
 import { useRanges, useTable } from './useProcess.ts';
@@ -19,13 +22,19 @@ const options = [
   { value: 'batch', label: 'a batch of…' },
 ] as const;
 
-/** Where the tasks come from: they never run out, arrive at a rate, or are a batch. */
+const waveOptions = [
+  { value: 'free', label: 'when free' },
+  { value: 'waves', label: 'in waves' },
+] as const;
+
+/** Where the tasks come from: they never run out, arrive at a rate, or are a batch. Then what applies to each agent. */
 export function WorkField(): ReactNode {
   const controller = useController();
   const process = useTable();
   const rangeOf = useRanges();
   const id = useId();
   const work = workOf(process);
+  const isStepOpen = useStore(openStepStore).index !== null;
   const period =
     process.periodSeconds ?? Math.round(SECONDS_PER_HOUR * periodOfArrivals(process.arrivalsPerHour).hours);
   const setWork = (values: Partial<Table>): Promise<void> =>
@@ -73,6 +82,37 @@ export function WorkField(): ReactNode {
             onCommit={(typed) =>
               setWork({ startSeconds: parseStart(typed, process.startSeconds, rangeOf('startSeconds')) })
             }
+          />
+        </div>
+      )}
+      {work === 'batch' && (
+        <div className="process-start">
+          <label
+            htmlFor={`${id}-waves`}
+            title="A wave begins only when all agents have finished the one before"
+          >
+            Agents start a task
+          </label>
+          <Select
+            id={`${id}-waves`}
+            value={process.waves ? 'waves' : 'free'}
+            options={waveOptions}
+            onChange={(start) => void setWork({ waves: start === 'waves' }).catch(showError)}
+          />
+        </div>
+      )}
+      {(work === 'batch' || isStepOpen || hasPrice(process)) && (
+        <div className="process-start">
+          <label htmlFor={`${id}-price`} title="Paid whether the agent is busy or not, as for its machine">
+            Cost of each agent an hour
+          </label>
+          <DraftInput
+            id={`${id}-price`}
+            name="Cost of each agent an hour"
+            className="process-field"
+            text={formatTypedPrice(process.agentPrice)}
+            placeholder="none"
+            onCommit={(typed) => setWork({ agentPrice: parseAgentPrice(typed, rangeOf('agentPrice')) })}
           />
         </div>
       )}

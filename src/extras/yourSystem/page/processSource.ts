@@ -3,8 +3,7 @@ import type { AnswerSource, SourceParts } from '../../../app/playground/source.t
 import { ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessDock, ProcessEditor, ProcessSheet } from './ProcessEditor.tsx';
 import { ProcessHeadline } from './ProcessHeadline.tsx';
-import { ProcessScaling } from './ProcessScaling.tsx';
-import { WhatWouldHelp } from './WhatWouldHelp.tsx';
+import { ProcessCompanion, ProcessScaling } from './ProcessScaling.tsx';
 import './process.css';
 
 const runParts: Partial<AnswerSource> = {
@@ -12,7 +11,7 @@ const runParts: Partial<AnswerSource> = {
   Scorer: undefined,
   Curves: ProcessCurve,
   Why: undefined,
-  Companion: WhatWouldHelp,
+  Companion: ProcessCompanion,
   Editor: ProcessEditor,
   Dock: ProcessDock,
   Sheet: ProcessSheet,

@@ -9,6 +9,7 @@ import { openTimed } from '../../browser/movingPicture.mjs';
 const LOOK_MS = 1000;
 const DRAG_STEPS = 12;
 const TYPED_TIMES = ['3 min', '5 min', '90 s', '1,5 h', '7 min'];
+const BATCH_TIMES = ['3-9 min', '6 min, p95 25 min', '8 min', '5 min, p95 12 min', '4 min, p95 30 min'];
 const SIMULATED = {
   'Research agents': 'Time of Read',
   'A support desk': 'Time of Reply',
@@ -85,6 +86,25 @@ function printSimulated(work, { point, headline, whole }) {
   printRow(`Your system: ${work}, to its point, headline and whole answer`, times, '≤ 500 ms, ≤ 3,000 ms');
 }
 
+/** A nightly batch of 60 coding tasks. The times are those of the whole answer, with both curves. @param {Page} page */
+async function editPricedWaves(page) {
+  /** @param {string} name @param {string} text */
+  async function type(name, text) {
+    await page.getByRole('textbox', { name, exact: true }).fill(text);
+    await page.keyboard.press('Enter');
+  }
+  await page.getByRole('button', { name: 'New system' }).click();
+  await page.getByRole('combobox', { name: 'Work' }).selectOption('batch');
+  await type('Tasks in the batch', '60');
+  await page.getByRole('combobox', { name: 'Agents start a task' }).selectOption('waves');
+  await page.getByRole('button', { name: 'More about Do the task' }).click();
+  await type('Cost of Do the task', '$4.50');
+  await type('Cost of each agent an hour', '$2');
+  const latencies = [];
+  for (const text of BATCH_TIMES) latencies.push(await enter(page, 'Time of Do the task', text));
+  return latencies;
+}
+
 await withBrowser(async (bench) => {
   const { page } = await openTimed(bench, 'your-system');
   await page.waitForTimeout(LOOK_MS);
@@ -92,6 +112,11 @@ await withBrowser(async (bench) => {
   const entries = [];
   for (const text of TYPED_TIMES) entries.push(await enter(page, 'Time of Run tests', text));
   printRow('Your system: entry to a calculated answer', summarize(entries), '≤ 100 ms');
+  printRow(
+    'An edit in Your system with prices and waves',
+    summarize(await editPricedWaves(page)),
+    '≤ 1,000 ms',
+  );
   await page.close();
 
   for (const [label, field] of Object.entries(SIMULATED)) {

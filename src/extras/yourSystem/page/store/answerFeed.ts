@@ -2,12 +2,13 @@
 import type { Study } from '../../../../analysis/studies/study.ts';
 import type { Sample } from '../../../../analysis/studies/sweep/sweep.ts';
 import type { System } from '../../../../content/yourSystem/starts.ts';
-import { findProcessProblems, type Process } from '../../../../engine/contract/processSteps.ts';
+import { findProcessProblems, hasPrice, type Process } from '../../../../engine/contract/processSteps.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { withLiveValues } from '../../../../document/parameters.ts';
 import { runLabels } from '../../../../document/lineup.ts';
 import { splitStudy } from '../../../../findings/points/measurement.ts';
-import { chooseAxisEnd, type Line, measureLine, readCurvePoint, showsFix } from '../../curve.ts';
+import { chooseAxisEnd, type Line, measureLine, showsFix } from '../../curve.ts';
+import { readCost } from '../../cost.ts';
 import { findProcess, growsStale, type ProcessFinding } from '../../teamSize.ts';
 import { findHelp, type Help } from '../../help.ts';
 import {
@@ -16,7 +17,7 @@ import {
   type MeasuredPoint,
   withoutContradicted,
 } from '../../measured.ts';
-import { createGauge, type Gauge } from '../../points.ts';
+import { createGauge, type Gauge, readCurvePoint } from '../../points.ts';
 import { findSureness } from '../../sureness.ts';
 import { FIX_COLOUR } from '../../wording.ts';
 import { resultStore } from '../../../../app/results/workers.ts';
@@ -49,6 +50,8 @@ export interface ProcessAnswer {
   measured?: MeasuredPoint[];
   /** The visitor's own point, which comes first. There is none if work grows stale. */
   own?: number;
+  /** The same on the curve of costs, if there is a price. */
+  ownCost?: number;
   finding?: ProcessFinding;
   /** Of the steps with the visitor's measurements. It arrives with the finding. */
   comparison?: MeasuredFit;
@@ -208,12 +211,16 @@ class AnswerFeed {
       measured,
       earlier,
       own: undefined,
+      ownCost: undefined,
       sureness: undefined,
       error: undefined,
       stale: ['finding', 'curve', 'help'],
     });
     try {
-      if (!(await growsStale(gauge, system))) record({ own: (await readCurvePoint(gauge, system)).mean });
+      if (!(await growsStale(gauge, system))) {
+        record({ own: (await readCurvePoint(gauge, system)).mean });
+        if (hasPrice(process)) record({ ownCost: (await readCost(gauge, system)).mean });
+      }
       const finding = await findProcess(gauge, system);
       const comparison = measured && (await compareMeasured(gauge, process, measured, periodSeconds));
       record({ finding, comparison });

@@ -21,7 +21,7 @@ import { type MeasuredOutput, readMeasuredOutput } from './steps/measuredOutput.
 import { joinTable, splitTable, startTable, type Table, workOf } from './steps/table.ts';
 
 /** What takes the picture's place on a phone. */
-export type Sheet = 'picture' | 'steps' | 'help';
+export type Sheet = 'picture' | 'steps' | 'cost' | 'help';
 export const sheetStore = createStore<Sheet>(() => 'picture');
 
 export const systemOf = ({ agents, environment }: Scenario): System => ({

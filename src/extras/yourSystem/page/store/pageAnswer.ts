@@ -3,6 +3,7 @@ import { max, nice } from 'd3';
 import { estimate } from '../../../../analysis/statistics/interval.ts';
 import { formatNumber } from '../../../../engine/contract/format.ts';
 import { formatStepTime } from '../../../../engine/contract/processText.ts';
+import type { Line } from '../../curve.ts';
 import { estimateBetween, type MeasuredPoint } from '../../measured.ts';
 import { isBorneOut, RANGE_LABEL, RANGE_NOTE, wordComparison } from '../../measuredWording.ts';
 import { bold, formatEstimate, type Period, periodOf, periodOfArrivals, wordProcess } from '../../wording.ts';
@@ -24,21 +25,21 @@ import { joinTable, lacksTokens, type Row } from './steps/table.ts';
 import { unitOfTime } from './steps/typing.ts';
 
 /** The axis covers other lines, and a batch's first sizes, up to this multiple of the visitor's own values. */
-const MAX_REACH = 2.5;
+export const MAX_REACH = 2.5;
 const MIN_END = 8;
-const HEADROOM = 1.1;
+export const HEADROOM = 1.1;
 /** Values are kept per hour, and further digits would show the rounding of that: 97 a day must stay 97. */
 const PLOTTED_DIGITS = 10;
 const QUARTERS = [0.25, 0.5, 0.75, 1];
 
-type DesignLine = Curve['lines'][number];
+export type DesignLine = Curve['lines'][number];
 
 /** Empty if the line stops short of its own size. */
 const valueAtSize = ({ sizes, values, agents }: DesignLine): number[] =>
   values.filter((_, i) => sizes[i] === agents);
 
 /** The lines that hold for the present steps. A change of the size alone leaves them true while its point is simulated. */
-function listValidLines(answer: ProcessAnswer): DesignLine[] {
+export function listValidLines(answer: ProcessAnswer): DesignLine[] {
   const { curve, system, stale } = answer;
   if (!curve || showsOnlyMeasured(answer)) return [];
   return !stale.includes('curve') || isSameProcess(curve.lines[0].process, system.process) ? curve.lines : [];
@@ -49,7 +50,7 @@ const validComparison = ({ comparison, measured, system }: ProcessAnswer): Proce
   measured && comparison && isSameProcess(comparison.process, system.process) ? comparison : undefined;
 
 /** Steps that have no part in the answer are not drawn, unless they are compared with a kept run. */
-const showsOnlyMeasured = (answer: ProcessAnswer): boolean =>
+export const showsOnlyMeasured = (answer: ProcessAnswer): boolean =>
   validComparison(answer)?.standsAlone === true &&
   (answer.curve?.hasFix || (answer.curve?.lines.length ?? 1) === 1);
 
@@ -90,20 +91,25 @@ function describeLeftOut({ scenario, commands }: PlaygroundDocument): string | u
   return scenario.faults?.length || scenario.population ? 'for identical agents without faults' : undefined;
 }
 
+export function nameMethod(lines: readonly Line[]): string {
+  const calculated = lines.filter(({ isCalculated }) => isCalculated).length;
+  if (calculated === lines.length) return 'Calculated';
+  return calculated > 0 ? 'Calculated and simulated' : 'Simulated';
+}
+
 /** Says whether the lines are calculated or simulated, and what they assume. */
 function describeBasis(answer: ProcessAnswer, leftOut?: string): string | undefined {
   const { curve, system, error } = answer;
   if (!curve || error || showsOnlyMeasured(answer)) return undefined;
-  const calculated = curve.lines.filter(({ isCalculated }) => isCalculated).length;
-  const mixed = calculated > 0 ? 'Calculated and simulated' : 'Simulated';
-  const method = calculated === curve.lines.length ? 'Calculated' : mixed;
   const varies = system.process.steps.every(({ steady }) => !steady);
-  return [method, leftOut ?? (varies && 'for times that vary at random')].filter(Boolean).join(', ');
+  return [nameMethod(curve.lines), leftOut ?? (varies && 'for times that vary at random')]
+    .filter(Boolean)
+    .join(', ');
 }
 
 /** The intervals and numbers of runs of a line's simulated points. Points that were calculated or filled in have none. */
-function describeRuns(
-  { sizes, values, outcomes }: DesignLine,
+export function describeRuns(
+  { sizes, values, outcomes }: Line,
   scale: (value: number) => number,
 ): Pick<CurveLine, 'undrawn' | 'runs'> {
   if (!sizes.some((size) => outcomes[size])) return {};
@@ -149,7 +155,7 @@ function listLayers(
 const findStepLackingTokens = ({ system }: ProcessAnswer, { view }: PlaygroundDocument): Row | undefined =>
   joinTable(system.process, view.table).steps.find(lacksTokens);
 
-function curveOf(given: ProcessAnswer, document: PlaygroundDocument): AnswerCurve {
+export function curveOf(given: ProcessAnswer, document: PlaygroundDocument): AnswerCurve {
   const isOnlyMeasured = showsOnlyMeasured(given);
   const answer = isOnlyMeasured ? { ...given, earlier: undefined } : given;
   const { system, own, finding, curve, earlier, stale } = answer;

@@ -4,7 +4,7 @@ import { errorText } from '../../../../engine/contract/values.ts';
 import { UnclearEntry } from '../../../../app/common/store/typedNumber.ts';
 import { isTimeUnit, quote } from './steps/phrases.ts';
 import { createRow, readLimit, type Row, type Table, withTime, workOf } from './steps/table.ts';
-import { parseName, parseTime, type RangeOf } from './steps/typing.ts';
+import { parseName, parseStepTime, type RangeOf } from './steps/typing.ts';
 
 const COLUMNS = ['name', 'time', 'limit'] as const;
 export type Column = (typeof COLUMNS)[number];
@@ -46,7 +46,7 @@ function fillCell(
       throw new RangeError(
         `The time ${quote(cell)} has no unit. Add one, or a heading such as “Time (min)”.`,
       );
-    return withTime(row, parseTime(cell, unit, rangeOf('seconds')), workOf(table));
+    return withTime(row, parseStepTime(cell, unit, rangeOf('seconds')), workOf(table));
   }
   if (cell === '') return row;
   throw new RangeError(`${quote(cell)} is in none of the columns Step, Takes and Limit.`);

@@ -44,9 +44,10 @@ function formatArrivals(perHour: number): string {
 }
 
 function formatTime(step: ProcessStepPicture): string {
-  const mean = formatStepTime(step.seconds);
-  if (step.steady) return `always ${mean}`;
-  return step.spread ? `${mean} ± ${formatShare(step.spread)}` : mean;
+  const usual = formatStepTime(step.seconds);
+  if (step.steady) return `always ${usual}`;
+  if (step.p95Seconds) return `${usual}, p95 ${formatStepTime(step.p95Seconds)}`;
+  return step.spread ? `${usual} ± ${formatShare(step.spread)}` : usual;
 }
 
 /** A step's settings, the most telling first. */
@@ -74,9 +75,10 @@ function listLabels(glass: Glass): Label[] {
   });
   if (!tray) return labels;
   const start = picture.start ? [`${formatStepTime(picture.start.seconds)} to start`] : [];
+  const waves = picture.wave === undefined ? [] : ['in waves'];
   const source =
     picture.tasks > 0
-      ? { name: 'Batch', notes: [formatCount(picture.tasks, 'task'), ...start] }
+      ? { name: 'Batch', notes: [formatCount(picture.tasks, 'task'), ...waves, ...start] }
       : { name: 'Arrivals', notes: [formatArrivals(picture.arrivalsPerHour)] };
   return [{ ...source, y: (tray.top + tray.floor) / 2, edge: centre - wide }, ...labels];
 }
@@ -205,8 +207,10 @@ function drawBackShares({ surface, palette, picture, layout, routes }: Glass, st
 
 /** What lies in the tray, or else what the way up is for. */
 function describeTop({ picture }: Glass): string {
-  const { fresh, returned, idle, tasks, start } = picture;
+  const { fresh, returned, idle, tasks, start, wave } = picture;
   if (start?.agents.length) return `${formatCount(start.agents.length, 'agent')} starting`;
+  if (wave !== undefined && idle.length > 0 && fresh + returned > 0)
+    return `${formatNumber(idle.length)} waiting for wave ${formatNumber(wave + 1)}`;
   if (fresh + returned > 0)
     return `${formatCount(fresh + returned, 'task')} ${tasks > 0 ? 'to start' : 'waiting'}`;
   return idle.length > 0 ? `${formatNumber(idle.length)} idle` : 'next task';

@@ -12,7 +12,7 @@ import type {
 import { clamp, type Point } from '../../../drawing/draw/surface.ts';
 import type { PanelContext } from '../panel.ts';
 import type { Glass } from './glass.ts';
-import { hasHandOff, pileUp, WALL } from './layout.ts';
+import { type Bowl, hasHandOff, pileUp, WALL } from './layout.ts';
 import { along } from './lines.ts';
 
 export type Look = 'working' | 'waiting' | 'idle' | 'back' | 'done' | 'down';
@@ -109,18 +109,22 @@ function travel(glass: Glass, clock: Clock, { step, pass, move, isFreed }: Proce
 /** Those that are starting lie at the front of the tray. */
 const startingIn = ({ picture }: Glass): readonly number[] => picture.start?.agents ?? [];
 
+const listInTray = (glass: Glass): number[] => [...startingIn(glass), ...glass.picture.idle];
+
+/** The places in the tray: first those of its agents, and then those of its tasks. */
+const pileInTray = (glass: Glass, tray: Bowl): Point[] =>
+  pileUp(glass.layout, tray, listInTray(glass).length + glass.picture.fresh + glass.picture.returned);
+
 /** The places of the agents that wait, start or are idle. Those that their pile cannot hold lie at its end. */
 function seatAgents(glass: Glass): Map<number, Point> {
   const { picture, layout } = glass;
-  const lines = picture.steps.map(({ queue }, index) => ({ agents: queue, bowl: layout.sections[index] }));
   const seats = new Map<number, Point>();
-  for (const { agents, bowl } of [
-    ...lines,
-    ...(layout.tray ? [{ agents: [...startingIn(glass), ...picture.idle], bowl: layout.tray }] : []),
-  ]) {
-    const places = pileUp(layout, bowl, agents.length);
+  function seat(agents: readonly number[], places: readonly Point[]): void {
     for (const [k, agent] of agents.entries()) seats.set(agent, places[Math.min(k, places.length - 1)]);
   }
+  for (const [index, { queue }] of picture.steps.entries())
+    seat(queue, pileUp(layout, layout.sections[index], queue.length));
+  if (layout.tray) seat(listInTray(glass), pileInTray(glass, layout.tray));
   return seats;
 }
 
@@ -162,12 +166,11 @@ export function placeAgents(glass: Glass, clock: Clock): Mark[] {
 function placeInbox(glass: Glass): Mark[] {
   const { picture, layout } = glass;
   const { tray, sections, centre, wide, pitch } = layout;
-  const { fresh, returned } = picture;
+  const { returned } = picture;
   const lookOf = (k: number): Look => (k < returned ? 'back' : 'waiting');
-  const taken = startingIn(glass).length;
   if (tray)
-    return pileUp(layout, tray, taken + fresh + returned)
-      .slice(taken)
+    return pileInTray(glass, tray)
+      .slice(listInTray(glass).length)
       .map((place, k) => ({ ...place, look: lookOf(k) }));
   return Array.from({ length: Math.min(returned, Math.floor(wide / pitch) - 1) }, (_, k) => ({
     x: centre + 10 + (k + 0.5) * pitch,

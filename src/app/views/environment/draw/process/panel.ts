@@ -97,6 +97,7 @@ function listLegend(scene: ProcessScene, { series, muted }: Palette): LegendItem
     { label: 'Agent at work', mark: 'symbol', colour: series[BLUE] },
     { label: 'Agent waiting', mark: 'symbol', colour: muted },
   ];
+  if (scene.wave !== undefined) legend.push({ label: 'Agent free', mark: 'outline', colour: muted });
   if (hasSquares) legend.push({ label: 'Task', mark: 'symbol', symbol: 'square', colour: muted });
   if (hasBucket) legend.push({ label: 'Rate limit left', mark: 'box', colour: series[OCHRE] });
   return legend;

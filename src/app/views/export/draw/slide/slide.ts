@@ -62,6 +62,8 @@ export interface Slide {
   headers: readonly RunHeader[];
   arrange(room: Size): PaneLayout;
   curve?: GetFigure;
+  /** Stands under the curve, as a cost does, unless a card needs the room. */
+  secondCurve?: GetFigure;
   causes?: SlideCauses;
   /** Lays out the selection's card. It takes the place of the causes, as on the page. */
   card?: (width: number) => Block;

@@ -27,7 +27,10 @@ export const activityChannel: Channel<ProcessState> = {
 export function inspect(state: ProcessState, host: Host, _values: unknown, agent: number): Detail[] {
   if (!host.alive[agent]) return [];
   const activity = state.activity[agent];
-  if (activity === IDLE) return [{ label: 'Waits for', value: 'A task' }];
+  if (activity === IDLE) {
+    const isHeldBack = state.wave !== null && state.fresh + state.returned.length > 0;
+    return [{ label: 'Waits for', value: isHeldBack ? 'The next wave' : 'A task' }];
+  }
   const index = state.stepOf[agent];
   const { name, limit, uses } = state.process.steps[index];
   const step = { label: 'Step', value: activity === STARTING ? 'Its start' : name };

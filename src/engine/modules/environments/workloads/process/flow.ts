@@ -2,11 +2,15 @@
 import { type Host, NO_AGENT } from '../../../../contract/host.ts';
 import {
   backShare,
+  isExponential,
+  isLogNormal,
+  logDeviation,
   paidStartSeconds,
   SECONDS_PER_HOUR,
   type Step,
   TOKEN_ROUNDING,
 } from '../../../../contract/processSteps.ts';
+import { exp } from '../../../../math/index.ts';
 import { dequeue, earliestTime, enqueue } from '../../../../math/timeQueue.ts';
 import { RULES } from './explanation.ts';
 import {
@@ -17,6 +21,7 @@ import {
   AWAITING_TOKENS,
   countBusyAgents,
   drawExponential,
+  drawNormal,
   drawUniform,
   FIRST_BACK_STREAM,
   FIRST_HANDED_OFF_TIMER,
@@ -58,18 +63,32 @@ function withdraw(line: Line, host: Host, agent: number): void {
   line.agents.splice(line.agents.indexOf(agent), 1);
 }
 
-/** The time that a pass has run and has left. Only at the start of a run without a batch has it run at all. */
+/** A run without a batch opens in the middle of its first passes. */
+const beganBeforeRun = ({ process }: ProcessState, { now }: Host): boolean =>
+  now === 0 && process.tasks === 0;
+
+/** A time that is not exponential, as a multiple of its mean. */
+function drawFactor(state: ProcessState, step: Step, stream: number, isUnderWay: boolean): number {
+  if (step.steady) return 1;
+  if (!isLogNormal(step)) return 1 + step.spread * (2 * drawUniform(state, stream) - 1);
+  const deviation = logDeviation(step);
+  // A pass is under way with a chance in proportion to its time, which raises the logarithm by its variance.
+  const shift = isUnderWay ? deviation / 2 : -deviation / 2;
+  return exp(deviation * (drawNormal(state, stream) + shift));
+}
+
+/** The time that a pass has run and has left. */
 function drawPass(state: ProcessState, host: Host, index: number): { elapsed: number; left: number } {
-  const { steady, spread } = state.process.steps[index];
+  const step = state.process.steps[index];
   const { meanSeconds } = state.stations[index];
   const stream = FIRST_TIME_STREAM + index;
-  const isUnderWay = host.now === 0 && state.process.tasks === 0;
-  if (!steady && spread === 0) {
+  const isUnderWay = beganBeforeRun(state, host);
+  if (isExponential(step)) {
     // What is left of an exponential time does not depend on what has elapsed.
     const elapsed = isUnderWay ? drawExponential(state, START_STREAM, meanSeconds) : 0;
     return { elapsed, left: drawExponential(state, stream, meanSeconds) };
   }
-  const whole = steady ? meanSeconds : meanSeconds * (1 + spread * (2 * drawUniform(state, stream) - 1));
+  const whole = meanSeconds * drawFactor(state, step, stream, isUnderWay);
   const elapsed = isUnderWay ? whole * drawUniform(state, START_STREAM) : 0;
   return { elapsed, left: whole - elapsed };
 }
@@ -80,6 +99,7 @@ function startPass(state: ProcessState, host: Host, agent: number, index: number
   const seconds = agent === NO_AGENT ? left : left / host.traits.speed[agent];
   const serial = station.startedPasses++;
   station.busy += 1;
+  if (!beganBeforeRun(state, host)) state.passDollars += state.process.steps[index].price;
   if (agent === NO_AGENT) {
     const isFirstToEnd = enqueue(station.handedOff, host.now + seconds, serial);
     if (isFirstToEnd) host.after(NO_AGENT, FIRST_HANDED_OFF_TIMER + index, seconds);
@@ -159,6 +179,7 @@ export function enter(state: ProcessState, host: Host, agent: number, index: num
 export function release(state: ProcessState, host: Host, agent: number): void {
   state.activity[agent] = IDLE;
   state.idle.push(agent);
+  state.wave?.agents.delete(agent);
   if (state.trail) traceFreed(state.trail, host, agent);
 }
 
@@ -208,15 +229,26 @@ function takeFreshTask(state: ProcessState, host: Host): void {
   state.waitedSeconds += host.now - state.takenArrivalAt;
 }
 
-/** Gives the waiting tasks to the idle agents, returned work first. Every event ends with this. */
-export function assignTasks(state: ProcessState, host: Host): void {
+/** The agent that has been idle longest takes a task, returned work first. */
+function assignTask(state: ProcessState, host: Host): void {
   const { idle, returned } = state;
-  while (idle.length > 0 && (returned.length > 0 || state.fresh > 0)) {
-    const agent = idle.shift() as number;
-    if (returned.length === 0) takeFreshTask(state, host);
-    host.log?.followed(agent, RULES.take);
-    if (state.trail) state.trail.origin = null;
-    moveOn(state, host, agent, returned.shift() ?? 0);
+  const agent = idle.shift() as number;
+  state.wave?.agents.add(agent);
+  if (returned.length === 0) takeFreshTask(state, host);
+  host.log?.followed(agent, RULES.take);
+  if (state.trail) state.trail.origin = null;
+  moveOn(state, host, agent, returned.shift() ?? 0);
+}
+
+const countAssignable = ({ idle, returned, fresh }: ProcessState): number =>
+  Math.min(idle.length, returned.length + fresh);
+
+/** Gives the waiting tasks to the idle agents: at once, or one each when a wave has ended. Every event ends with this. */
+export function assignTasks(state: ProcessState, host: Host): void {
+  const { wave } = state;
+  while (countAssignable(state) > 0 && !wave?.agents.size) {
+    if (wave) wave.count += 1;
+    for (let left = countAssignable(state); left > 0; left--) assignTask(state, host);
   }
 }
 
@@ -264,6 +296,7 @@ export function endHandedOffPass(state: ProcessState, host: Host, index: number)
 export function abandon(state: ProcessState, host: Host, agent: number): void {
   const activity = state.activity[agent];
   state.activity[agent] = IDLE;
+  state.wave?.agents.delete(agent);
   if (activity === IDLE || activity === STARTING) {
     state.idle = state.idle.filter((other) => other !== agent);
     return;

@@ -5,6 +5,7 @@
 import {
   agentCapacityPerHour,
   agentStepCount,
+  isExponential,
   MAX_PROCESS_AGENTS,
   type Process,
   SECONDS_PER_HOUR,
@@ -23,10 +24,7 @@ export function isExact(process: Process): boolean {
   const isClosed = arrivalsPerHour === 0 && tasks === 0 && agentStepCount(process) === steps.length;
   return (
     isClosed &&
-    steps.every(
-      ({ share, rate, steady, spread, limit }) =>
-        share === 0 || (rate === 0 && (limit === 0 || (!steady && spread === 0))),
-    )
+    steps.every((step) => step.share === 0 || (step.rate === 0 && (step.limit === 0 || isExponential(step))))
   );
 }
 

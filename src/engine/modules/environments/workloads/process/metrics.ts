@@ -1,6 +1,7 @@
 import type { Host } from '../../../../contract/host.ts';
 import type { Metric } from '../../../../contract/metric.ts';
-import { SECONDS_PER_HOUR } from '../../../../contract/processSteps.ts';
+import type { Value } from '../../../../contract/params.ts';
+import { hasPrice, readProcess, SECONDS_PER_HOUR } from '../../../../contract/processSteps.ts';
 import { UNFINISHED_TASKS } from '../../../../contract/task.ts';
 import { unservedPercent } from '../../../../math/openWork.ts';
 import { ratio } from '../../../../math/ratio.ts';
@@ -16,7 +17,21 @@ const perSettledHour = (growth: number, state: ProcessState, host: Host): number
 const countWaiting = (state: ProcessState): number =>
   (state.fresh < Infinity ? state.fresh : 0) + state.returned.length + pileOf(state);
 
-export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
+/** The price of some passes, and of all agents for some time. NaN if nothing has a price. */
+const addAgents = ({ process }: ProcessState, { n }: Host, passDollars: number, seconds: number): number =>
+  hasPrice(process) ? passDollars + (process.agentPrice * n * seconds) / SECONDS_PER_HOUR : NaN;
+
+const dollarsSpent = (state: ProcessState, host: Host): number =>
+  addAgents(state, host, state.passDollars, elapsedSeconds(state, host));
+
+type Values = Readonly<Record<string, Value>>;
+
+const isBatch = ({ tasks }: Values): boolean => Number(tasks) > 0;
+
+/** The part of a batch that is done first flatters its cost, so only a finished batch has one as its result. */
+const isPricedBatch = (values: Values): boolean => isBatch(values) && hasPrice(readProcess(values));
+
+export const metrics: readonly Metric<ProcessState, Values>[] = [
   {
     id: 'throughput',
     label: 'Tasks an hour',
@@ -79,7 +94,7 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
     unit: 's',
     help: 'When the last task of a batch was done, rework included.',
     better: 'less',
-    isTimeToFinish: ({ tasks }) => tasks > 0,
+    isTimeToFinish: isBatch,
     read: ({ finishedAt }) => finishedAt,
   },
   {
@@ -143,6 +158,46 @@ export const metrics: readonly Metric<ProcessState, { tasks: number }>[] = [
       const { settled, completed } = state;
       if (!settled) return NaN;
       return ratio(queuedSecondsAt(state, host.now) - settled.queuedSeconds, completed - settled.completed);
+    },
+  },
+  {
+    id: 'cost-per-task',
+    label: 'Cost per task',
+    unit: '$',
+    help: 'All that was spent on passes and agents, even on unfinished work, divided by the tasks done. It needs a price.',
+    kind: 'cost',
+    leavesOut: UNFINISHED_TASKS,
+    better: 'less',
+    sinceStartOnly: true,
+    isTimeToFinish: isPricedBatch,
+    read: (state, host) => ratio(dollarsSpent(state, host), state.completed),
+  },
+  {
+    id: 'batchCost',
+    label: 'Bill of the batch',
+    short: 'Bill',
+    unit: '$',
+    help: 'All that was spent on passes and agents when the last task of a batch was done. It needs a price.',
+    kind: 'cost',
+    better: 'less',
+    isTimeToFinish: isPricedBatch,
+    read: (state, host) => (Number.isNaN(state.finishedAt) ? NaN : dollarsSpent(state, host)),
+  },
+  {
+    id: 'settledCostPerTask',
+    label: 'Cost per task, after warm-up',
+    short: 'Settled cost',
+    unit: '$',
+    help: 'All that was spent after the warm-up, divided by the tasks done since then. It needs a price, and a batch has none.',
+    kind: 'cost',
+    leavesOut: UNFINISHED_TASKS,
+    better: 'less',
+    period: 'after warm-up',
+    read(state, host) {
+      const { settled, completed, passDollars, settlesAt, process } = state;
+      if (!settled || process.tasks > 0) return NaN;
+      const dollars = addAgents(state, host, passDollars - settled.passDollars, host.now - settlesAt);
+      return ratio(dollars, completed - settled.completed);
     },
   },
 ];

@@ -21,6 +21,7 @@ import {
 const MICROSECOND = 1e-6;
 const LONGEST_MONTH_SECONDS = 31 * SECONDS_PER_DAY;
 const MAX_TOKENS = 1e12;
+const MAX_DOLLARS = 1e6;
 const STEP_NUMBERS = Array.from({ length: MAX_STEPS }, (_, index) => index + 1);
 
 function stepParams(at: number): Record<keyof Step, Param> {
@@ -37,15 +38,28 @@ function stepParams(at: number): Record<keyof Step, Param> {
       maxLength: 40,
     }),
     seconds: number({
-      ...about('time', 'Mean time of one pass, without waiting.'),
+      ...about('time', 'Mean time of one pass, without waiting. With a 95th percentile, it is the median.'),
       default: stepDefaults.seconds,
       min: MICROSECOND,
       max: SECONDS_PER_WEEK,
       scale: 'log',
       unit: 's',
     }),
+    p95Seconds: number({
+      ...about(
+        '95th percentile',
+        'One pass in 20 takes longer. Times are then log-normal, whatever their spread.',
+      ),
+      default: stepDefaults.p95Seconds,
+      min: 0,
+      max: SECONDS_PER_WEEK,
+      step: 0.01,
+      scale: 'log',
+      unit: 's',
+      zeroLabel: 'None',
+    }),
     steady: toggle({
-      ...about('steady', 'Every pass takes the same time, whatever its spread.'),
+      ...about('steady', 'Every pass takes the same time, whatever its spread or percentile.'),
       default: stepDefaults.steady,
     }),
     spread: percentage({
@@ -143,6 +157,15 @@ function stepParams(at: number): Record<keyof Step, Param> {
       scale: 'log',
       unit: 's',
     }),
+    price: number({
+      ...about('price', 'What each pass costs, even one that is sent back or lost in a crash.'),
+      default: stepDefaults.price,
+      min: 0,
+      max: MAX_DOLLARS,
+      step: 0.01,
+      scale: 'log',
+      unit: '$',
+    }),
   };
 }
 
@@ -198,6 +221,29 @@ export const params: Params = {
     min: 0,
     max: MAX_STEPS,
     zeroLabel: 'Never',
+  }),
+  waves: toggle({
+    label: 'Wait for stragglers in waves',
+    help: 'In a batch, agents start their tasks together, once all of them are free. Otherwise each starts when it is free.',
+    words: 'async, asynchronous, straggler, barrier, wait for all, slowest task',
+    default: false,
+    caveat: {
+      text: 'Only a batch runs in waves.',
+      when: [
+        { key: 'tasks', is: [0] },
+        { key: 'waves', is: [true] },
+      ],
+    },
+  }),
+  agentPrice: number({
+    label: 'Price of an agent an hour',
+    help: 'What each agent costs for each hour, whether it is busy, idle or down. A batch pays until its last task is done.',
+    default: 0,
+    min: 0,
+    max: MAX_DOLLARS,
+    step: 0.01,
+    scale: 'log',
+    unit: '$',
   }),
   ...Object.fromEntries(
     STEP_NUMBERS.flatMap((at) =>

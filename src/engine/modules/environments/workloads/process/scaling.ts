@@ -2,6 +2,7 @@ import type { Value } from '../../../../contract/params.ts';
 import {
   agentCapacityPerHour,
   capacityPerHour,
+  hasPrice,
   inWholePeriods,
   MAX_PROCESS_AGENTS,
   type Process,
@@ -61,15 +62,36 @@ function rateMeasure(process: Process, agents: number): ScalingMeasure {
   };
 }
 
+/** What the runs of the `main` measure cost. */
+function costMeasure({ tasks }: Process, main: ScalingMeasure): ScalingMeasure {
+  const measure = { ...main, unit: '$', kind: 'cost' } as const;
+  return tasks > 0
+    ? {
+        ...measure,
+        id: 'bill',
+        label: 'Bill of the batch',
+        metric: 'environment.batchCost',
+        help: 'All that is spent until the last task of the batch is done.',
+      }
+    : {
+        ...measure,
+        id: 'cost-per-task',
+        label: 'Cost per task',
+        metric: 'environment.settledCostPerTask',
+        help: 'All that is spent in a long run after its warm-up, divided by the tasks done.',
+      };
+}
+
 export function processScaling(values: Readonly<Record<string, Value>>, scenario: Scenario): Scaling {
   const process = readProcess(values);
   const { agents, population, faults = [] } = scenario;
   const hasFormula = isExact(process) && !population && faults.length === 0;
   const formula = { label: 'queueing theory', at: (n: number) => exactThroughput(process, Math.round(n)) };
+  const main = process.tasks > 0 ? batchMeasure(process) : rateMeasure(process, agents);
   return {
     isExclusive: true,
     sizes: SIZES,
-    measures: [process.tasks > 0 ? batchMeasure(process) : rateMeasure(process, agents)],
+    measures: hasPrice(process) ? [main, costMeasure(process, main)] : [main],
     ...(hasFormula && { formulas: { tasks: formula } }),
   };
 }

@@ -50,6 +50,7 @@ export function scenes(state: ProcessState, host: Host): Scene[] {
       arrivalsPerHour: process.arrivalsPerHour,
       tasks: process.tasks,
       ...(startSeconds > 0 && { start: { seconds: startSeconds, agents: starting } }),
+      ...(state.wave && { wave: state.wave.count }),
       agents: trail.agents.map(({ move, isFreed, pass }, agent) => ({
         step: activity[agent] === IDLE || activity[agent] === STARTING ? null : stepOf[agent],
         pass: activity[agent] === WORKING ? pass : null,

@@ -40,7 +40,11 @@ export function begin(state: ProcessState, host: Host): void {
     while (placed < Math.min(host.n, Math.round(due))) enter(state, host, order[placed++], index);
   }
   state.underWay = placed;
-  for (const agent of order.slice(placed).sort()) startAgent(state, host, agent);
+  for (const agent of order.slice(placed).sort()) {
+    // The first wave waits until all agents have started up.
+    state.wave?.agents.add(agent);
+    startAgent(state, host, agent);
+  }
   if (process.arrivalsPerHour > 0) scheduleArrival(state, host);
   host.after(NO_AGENT, SETTLE_TIMER, state.settlesAt);
   assignTasks(state, host);

@@ -4,9 +4,10 @@ import {
   MAX_STEPS,
   type Process,
   passSeconds,
+  runsInWaves,
   settleSeconds,
 } from '../../../../contract/processSteps.ts';
-import { log } from '../../../../math/index.ts';
+import { log, normalQuantile } from '../../../../math/index.ts';
 import { nextUniform, seedStreams, WORDS_PER_STREAM } from '../../../../math/sfc32.ts';
 import { createTimeQueue, type TimeQueue } from '../../../../math/timeQueue.ts';
 import type { Trail } from './trail.ts';
@@ -60,6 +61,8 @@ export interface Totals {
   waitedSeconds: number;
   /** The sum over all tasks of the time that they have been under way, up to `countedAt`. */
   taskSeconds: number;
+  /** The price of all passes that have started. */
+  passDollars: number;
 }
 
 export interface ProcessState extends Totals {
@@ -72,6 +75,8 @@ export interface ProcessState extends Totals {
   stepOf: Uint8Array;
   /** Running agents without a task, the longest idle first. */
   idle: number[];
+  /** In waves: the agents that the next wave waits for, and how many waves have begun. */
+  wave: { agents: Set<number>; count: number } | null;
   /** New tasks that wait for an agent. Infinity if work never runs out. */
   fresh: number;
   /** The step at which each task resumes that was sent back across the hand-off, or whose agent crashed. */
@@ -109,6 +114,10 @@ export const drawUniform = ({ streams }: ProcessState, stream: number): number =
 export const drawExponential = (state: ProcessState, stream: number, mean: number): number =>
   mean * (0 - log(1 - drawUniform(state, stream)));
 
+/** A draw of exactly 0 has no finite quantile, so the least that is used is the next above it. */
+export const drawNormal = (state: ProcessState, stream: number): number =>
+  normalQuantile(drawUniform(state, stream) || Number.EPSILON);
+
 function createStreams(seed: number): Int32Array {
   const streams = new Int32Array((TAKEN_STREAM + 1) * WORDS_PER_STREAM);
   seedStreams(streams, seed, 'process');
@@ -134,11 +143,13 @@ export function createState(process: Process, { n, seed }: Host, trail: Trail | 
     activity: new Uint8Array(n),
     stepOf: new Uint8Array(n),
     idle: [],
+    wave: runsInWaves(process) ? { agents: new Set(), count: 0 } : null,
     fresh: process.arrivalsPerHour > 0 ? 0 : process.tasks || Infinity,
     returned: [],
     underWay: 0,
     countedAt: 0,
     taskSeconds: 0,
+    passDollars: 0,
     takenArrivalAt: 0,
     completed: 0,
     taken: 0,

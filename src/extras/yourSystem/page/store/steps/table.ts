@@ -2,6 +2,7 @@
 import type { TableNotes } from '../../../../../content/schema/document.ts';
 import {
   defaultStepName,
+  isLogNormal,
   type Process,
   SECONDS_PER_HOUR,
   type Step,
@@ -9,6 +10,7 @@ import {
 } from '../../../../../engine/contract/processSteps.ts';
 import { formatAmount, formatPeriod, formatStepTime } from '../../../../../engine/contract/processText.ts';
 import { upperBound } from '../../../limits.ts';
+import { priceOfTokens, type TypedPrice } from './prices.ts';
 import { parseLimit, type RangeOf, readBudget, type TypedTime } from './typing.ts';
 
 /** A batch ends with its slowest task, which exponential times make far slower than real ones are. */
@@ -29,13 +31,14 @@ export interface Table extends Process, Omit<TableNotes, 'rows'> {
 /** A note lapses once its value has been changed elsewhere, as under All parameters. */
 export function joinTable(process: Process, { rows = [], ...notes }: TableNotes = {}): Table {
   const steps = process.steps.map((step, index): Row => {
-    const { isAssumed, budget, laterBackTo = 0 } = rows.at(index) ?? {};
+    const { isAssumed, budget, laterBackTo = 0, tokenPrice } = rows.at(index) ?? {};
     const isDisplaced = step.backTo === index + 1 && laterBackTo > step.backTo;
     return {
       ...step,
-      ...(isAssumed && step.spread === ASSUMED_SPREAD && { isAssumed }),
+      ...(isAssumed && step.spread === ASSUMED_SPREAD && step.p95Seconds === 0 && { isAssumed }),
       ...(budget && step.rate > 0 && { budget }),
       ...(isDisplaced && { laterBackTo }),
+      ...(tokenPrice && priceOfTokens(tokenPrice) === step.price && { tokenPrice }),
     };
   });
   return { ...process, ...notes, steps };
@@ -43,10 +46,11 @@ export function joinTable(process: Process, { rows = [], ...notes }: TableNotes 
 
 export function splitTable(table: Table): { process: Process; notes?: TableNotes } {
   const { periodSeconds, lastArrivalsPerHour, lastTasks, ...process } = table;
-  const rows = table.steps.map(({ isAssumed, budget, laterBackTo }) => ({
+  const rows = table.steps.map(({ isAssumed, budget, laterBackTo, tokenPrice }) => ({
     ...(budget && { budget }),
     ...(isAssumed && { isAssumed }),
     ...(laterBackTo && { laterBackTo }),
+    ...(tokenPrice && { tokenPrice }),
   }));
   const notes = {
     ...(periodSeconds && { periodSeconds }),
@@ -66,16 +70,43 @@ export function workOf({ tasks, arrivalsPerHour }: Process): Work {
   return arrivalsPerHour > 0 ? 'arrivals' : 'endless';
 }
 
-export function withTime(row: Row, { spread, ...time }: TypedTime, work: Work): Row {
-  const isAssumed = spread === undefined && work === 'batch';
-  return { ...row, ...time, spread: spread ?? (isAssumed ? ASSUMED_SPREAD : 0), isAssumed };
+export function withTime(row: Row, { spread, p95Seconds = 0, ...time }: TypedTime, work: Work): Row {
+  const isAssumed = spread === undefined && p95Seconds === 0 && work === 'batch';
+  return { ...row, ...time, p95Seconds, spread: spread ?? (isAssumed ? ASSUMED_SPREAD : 0), isAssumed };
 }
 
-export const hasTypedRange = ({ spread, steady, isAssumed }: Row): boolean =>
-  spread > 0 && !steady && !isAssumed;
+export const hasTypedRange = ({ spread, p95Seconds, steady, isAssumed }: Row): boolean =>
+  spread > 0 && p95Seconds === 0 && !steady && !isAssumed;
 
 /** Whether a limit counts tokens, and those of a pass are still at their default. */
 export const lacksTokens = ({ budget, uses }: Row): boolean => budget === 'tokens' && uses === 1;
+
+/** The tokens of a pass, if its limit has them. A rate that does not say what it counts may be one of tokens. */
+export const tokensOfLimit = ({ rate, budget = 'tokens', uses }: Row): number | undefined =>
+  rate > 0 && budget === 'tokens' && uses > 1 ? uses : undefined;
+
+/** A limit that still lacks the tokens of a pass takes those of the price, so that they are typed only once. */
+export function shareTokens(row: Row): Row {
+  const tokens = row.tokenPrice?.tokens ?? Infinity;
+  return lacksTokens(row) && tokens <= row.rate ? { ...row, uses: tokens } : row;
+}
+
+export const withPrice = (row: Row, { price, tokenPrice }: TypedPrice): Row =>
+  shareTokens({ ...row, price, tokenPrice });
+
+/** Sets what a pass takes from the limit. A price of the same tokens follows it. */
+export function withUses(row: Row, uses: number): Row {
+  if (!row.tokenPrice || row.tokenPrice.tokens !== tokensOfLimit(row)) return { ...row, uses };
+  const tokenPrice = { ...row.tokenPrice, tokens: uses };
+  return { ...row, uses, tokenPrice, price: priceOfTokens(tokenPrice) };
+}
+
+/** A step's time as its field shows it. */
+export function formatTime(row: Row): string {
+  if (hasTypedRange(row)) return formatEnds(row).join('–');
+  const usual = formatStepTime(row.seconds);
+  return isLogNormal(row) ? `${usual}, p95 ${formatStepTime(row.p95Seconds)}` : usual;
+}
 
 /** The ends of a step's range of times. The first leaves out a unit that they share. */
 export function formatEnds({ seconds, spread }: Step, digits?: number): [low: string, high: string] {
@@ -123,7 +154,9 @@ export function withWork(table: Table, work: Work, agents: number): Table {
   return {
     ...table,
     steps: table.steps.map((row) =>
-      row.spread === 0 || row.isAssumed ? withTime(row, { seconds: row.seconds }, work) : row,
+      (row.spread === 0 && row.p95Seconds === 0) || row.isAssumed
+        ? withTime(row, { seconds: row.seconds }, work)
+        : row,
     ),
     arrivalsPerHour: work === 'arrivals' ? (arrivals ?? guess) : 0,
     tasks: work === 'batch' ? (tasks ?? FIRST_BATCH) : 0,

@@ -5,6 +5,7 @@
 import { formatNumber, formatShare } from '../../../../../engine/contract/format.ts';
 import type { NumberParam } from '../../../../../engine/contract/params.ts';
 import {
+  MAX_P95_RATIO,
   MAX_PROCESS_AGENTS,
   SECONDS_PER_HOUR,
   type Step,
@@ -26,10 +27,10 @@ import {
   tidy,
 } from './phrases.ts';
 
-type Range = Pick<NumberParam, 'min' | 'max'>;
+export type Range = Pick<NumberParam, 'min' | 'max'>;
 /** The range of a field of the process or of its steps. That of a name is its length. */
 export type RangeOf = (
-  key: Exclude<keyof Step, 'steady' | 'resets'> | 'arrivalsPerHour' | 'tasks' | 'startSeconds',
+  key: Exclude<keyof Step, 'steady' | 'resets'> | 'arrivalsPerHour' | 'tasks' | 'startSeconds' | 'agentPrice',
 ) => Range;
 
 /** Reads the ranges from the module's description, in which every step has those of the first. */
@@ -45,7 +46,7 @@ export function rangesIn(catalog: Catalog): RangeOf {
   };
 }
 
-const isWithin = (value: number, { min, max }: Range): boolean => value >= min && value <= max;
+export const isWithin = (value: number, { min, max }: Range): boolean => value >= min && value <= max;
 
 export function refuse(label: string, typed: string, expected: string, unknown?: string): never {
   const cause = unknown ? `${quote(unknown)} was not understood` : quote(typed);
@@ -82,6 +83,8 @@ export interface TypedTime {
   seconds: number;
   /** Only for a range, of which `seconds` is the middle. */
   spread?: number;
+  /** Only if the entry gives a 95th percentile. `seconds` is then the median. */
+  p95Seconds?: number;
   /** Only if the entry says whether the time varies. */
   steady?: boolean;
 }
@@ -110,6 +113,36 @@ export function parseTime(
   }
   if (low < high) return { seconds, spread: roundNoise((high - low) / (high + low)), steady: false };
   return /^(exactly|always)/i.test(typed.trim()) ? { seconds, steady: true } : { seconds };
+}
+
+/** What parts a median from its 95th percentile, as in "6 min, p95 25 min" or "6 min (95th percentile: 25 min)". */
+const BEFORE_P95 =
+  /[ ,;(/]*(?:with (?:an? )?|and )?(?:p ?95|95th(?: percentile)?)(?!\d)(?: of| is| ?[:=])? ?/i;
+const BEFORE_MEDIAN = /^(?:median|p ?50)(?: of| is| ?[:=])? ?|(?: median)$/i;
+
+/** Reads a step's time, which may also be "6 min, p95 25 min". A number without a unit takes that of the other. */
+export function parseStepTime(typed: string, bareUnit: string, range: Range): TypedTime {
+  const [usual, slow, ...others] = typed.trim().split(BEFORE_P95);
+  if (/\bp ?(?!50|95)\d/i.test(typed)) refuse('Time', typed, 'the 95th percentile, as in 6 min, p95 25 min');
+  if (slow === undefined) return parseTime(typed, bareUnit, range);
+  const texts = [usual.replace(BEFORE_MEDIAN, ''), slow.replace(/\)$/, '')];
+  const unit =
+    texts
+      .join(' ')
+      .toLowerCase()
+      .match(/\p{L}+/gu)
+      ?.find(isTimeUnit) ?? bareUnit;
+  const example = 'one such as 6 min, p95 25 min';
+  if (others.length > 0 || texts.includes('')) refuse('Time', typed, example);
+  const [median, p95] = texts.map((text) => parseTime(text, unit, range, 'Time', example));
+  if (median.spread || p95.spread || median.steady) refuse('Time', typed, example);
+  if (p95.seconds < median.seconds || p95.seconds > MAX_P95_RATIO * median.seconds)
+    refuse(
+      'Time',
+      typed,
+      `a p95 from the median of ${formatStepTime(median.seconds)} to ${MAX_P95_RATIO} times that`,
+    );
+  return { seconds: median.seconds, p95Seconds: p95.seconds, steady: false };
 }
 
 /** The seconds that each agent needs before its first task. Of a range it takes the middle. */

@@ -17,6 +17,8 @@ export const processOf = (steps: Partial<Step>[], work: Partial<Process> = {}): 
   tasks: 0,
   startSeconds: 0,
   handOffAfter: 0,
+  waves: false,
+  agentPrice: 0,
   ...work,
   steps: steps.map((step) => ({ ...stepDefaults, ...step })),
 });

@@ -39,6 +39,23 @@ describe.each([1, 2, 3, 4, 5, 6])('step %i, after steps that all tasks skip', (a
     expect(batchSeconds(9, batchOf(9, { spread: 0.5 }))).toBe(10);
   });
 
+  it('takes a log-normal time with its median and 95th percentile, whatever its spread, unless it is steady', () => {
+    const times = { seconds: 360, p95Seconds: 1500, spread: 0.5 };
+    const doneBy = (seconds: number) =>
+      run(1000, batchOf(1000, { ...times, steady: false }), seconds).completed;
+    expectBinomial(doneBy((360 * 360) / 1500), 1000, 0.05);
+    expectBinomial(doneBy(360), 1000, 0.5);
+    expectBinomial(doneBy(1500), 1000, 0.95);
+    expect(batchSeconds(9, batchOf(9, times))).toBe(360);
+  });
+
+  it('costs its price for each pass', () => {
+    expect(run(4, batchOf(10, { price: 0.25 }), FOREVER)).toMatchObject({
+      batchCost: 2.5,
+      'cost-per-task': 0.25,
+    });
+  });
+
   it('waits for its quota to reset, and loses what is left of it', () => {
     const quota = { rate: 100, rateSeconds: 500, uses: 30, resets: true };
     expect([3, 4, 9, 10].map((tasks) => batchSeconds(4, batchOf(tasks, quota)))).toEqual([
@@ -297,4 +314,19 @@ describe('a start that each agent pays', () => {
     ];
     expect(run(1, shards, 1e4, commands)).toMatchObject({ batchSeconds: 120 + 36 * 60, completed: 600 });
   });
+});
+
+it.each([
+  [120, 'is 120 s; expected at least its median of 360 s'],
+  [72_000, 'is 20 h; expected at most 100 times its median of 360 s'],
+])('refuses a 95th percentile of %i s', (p95Seconds1, problem) => {
+  expect(() => run(2, { name1: 'Code', seconds1: 360, p95Seconds1 }, 1)).toThrow(
+    `environment.p95Seconds1: the 95th percentile of “Code” ${problem}`,
+  );
+});
+
+it('opens a long run of log-normal times at its steady output', () => {
+  // The mean of a median of 6 min with a p95 of 25 min is 8.74 min.
+  const { completed } = run(1000, { steps: 1, seconds1: 360, p95Seconds1: 1500 }, 2 * 8.742 * 60);
+  expect(Math.abs(completed - 2000)).toBeLessThan(4 * Math.sqrt(2000));
 });
