@@ -4,6 +4,7 @@ import { type BestChange, findBestChange } from '../../../findings/why/bestChang
 import { setUpTrials } from '../../../findings/why/scenarioTrials.ts';
 import { showError } from '../../common/store/errors.ts';
 import { useController } from '../context.ts';
+import { useIsDragging } from '../scaling/useAxisScrub.ts';
 import { type Scaling, useScaling } from '../scaling/useScaling.ts';
 import { useSmallCurveResults } from '../scaling/useSmallCurves.ts';
 import { TrialJobs } from '../why/store/trialJobs.ts';
@@ -28,10 +29,11 @@ function wordChange({ action, label, effect }: BestChange): string {
 function MeasuredSuggestion({ scaling, onward }: DesignSuggestionProps & { scaling: Scaling }): ReactNode {
   const controller = useController();
   const { setup, isMeasuring } = useSmallCurveResults(scaling);
-  const trials = useMemo(() => (isMeasuring ? undefined : setUpTrials(setup)), [setup, isMeasuring]);
+  const isWaiting = useIsDragging() || isMeasuring;
+  const trials = useMemo(() => (isWaiting ? undefined : setUpTrials(setup)), [setup, isWaiting]);
   const outcome = useTrials(bestChangeJobs, trials);
   const best = outcome?.value;
-  if (isMeasuring || (trials && !outcome)) return <TryContent {...SEARCHING} />;
+  if (isWaiting || (trials && !outcome)) return <TryContent {...SEARCHING} />;
   if (!trials || !best) return onward && <TryContent {...onward} />;
   const view = best.row && { row: best.row.id };
   return (

@@ -2,7 +2,6 @@
  * Finds where a chart's lines run, so that labels can avoid them and stay near their own. For speed, the chart is cut
  * into narrow columns, and each line is reduced to its vertical extent in each column.
  */
-import { interpolateObject, least } from 'd3';
 import type { Point, Rect } from '../../drawing/draw/surface.ts';
 import { type ChartLayout, positionOf } from './layout.ts';
 
@@ -107,14 +106,22 @@ export function measureScreening(layout: ChartLayout, own: readonly number[], ar
   const first = Math.floor(area.x / COLUMN_WIDTH);
   const count = Math.ceil(area.width / COLUMN_WIDTH);
   let screened = 0;
+  // NaN where a line does not enter the column.
+  const offsetOf = ({ top, bottom }: Trace, column: number): number =>
+    (top[column] + bottom[column]) / 2 - middle;
   for (let column = first; column < first + count; column++) {
-    // NaN where a line does not enter the column.
-    const offsets = traces.map(({ top, bottom }) => (top[column] + bottom[column]) / 2 - middle);
-    const toOwn = least(own, (series) => Math.abs(offsets[series]));
-    if (toOwn === undefined) continue;
-    const isBetween = (offset: number): boolean =>
-      offset * offsets[toOwn] > 0 && Math.abs(offset) < Math.abs(offsets[toOwn]) - CLEARANCE;
-    if (offsets.some(isBetween)) screened += 1;
+    let toOwn = Infinity;
+    for (const series of own) {
+      const offset = series < 0 ? NaN : offsetOf(traces[series], column);
+      if (Math.abs(offset) < Math.abs(toOwn)) toOwn = offset;
+    }
+    if (toOwn === Infinity) continue;
+    for (const trace of traces) {
+      const offset = offsetOf(trace, column);
+      if (!(offset * toOwn > 0 && Math.abs(offset) < Math.abs(toOwn) - CLEARANCE)) continue;
+      screened += 1;
+      break;
+    }
   }
   return screened / count;
 }
@@ -128,8 +135,10 @@ export function sampleLine(layout: ChartLayout, series: number): Point[] {
     if (!to || (previous && to.x > previous.x - SAMPLE_STEP)) continue;
     const from = previous ?? to;
     const steps = Math.max(1, Math.floor((from.x - to.x) / SAMPLE_STEP));
-    const between = interpolateObject(from, to);
-    for (let step = 1; step <= steps; step++) points.push({ ...between(step / steps) });
+    for (let step = 1; step <= steps; step++) {
+      const share = step / steps;
+      points.push({ x: from.x * (1 - share) + to.x * share, y: from.y * (1 - share) + to.y * share });
+    }
     previous = to;
   }
   return points;

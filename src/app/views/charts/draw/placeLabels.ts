@@ -105,6 +105,8 @@ interface Strip extends Size {
   cost: number;
   /** What the lines take of it, and the faint ones. Measured on first use, and kept for every order of the labels. */
   spans?: { lines: Span[]; faint: Span[] };
+  /** By a label's top in it, how near the lines are. Kept likewise. */
+  doubts?: Map<number, ReturnType<typeof measureDoubt>>;
 }
 
 const distance = (a: Point, b: Point): number => Math.hypot(a.x - b.x, a.y - b.y);
@@ -210,10 +212,11 @@ interface Surroundings {
 function judgePlace(
   { layout, ghosts, guides, room }: Surroundings,
   request: LabelRequest,
-  { x, width, height, shape, anchor }: Strip,
+  strip: Strip,
   top: number,
   bound: number,
 ): LabelPlace | undefined {
+  const { x, width, height, shape, anchor } = strip;
   const box = { x, y: top, width, height };
   const edge = nearestIn(box, anchor);
   const gap = distance(edge, anchor);
@@ -225,7 +228,9 @@ function judgePlace(
   if (guides.some((guide) => overlaps(guide, box))) cost += COST.coversGuide;
   if (cost >= bound || (isAlong && gap > MAX_UNJOINED)) return undefined;
 
-  const { doubt, isByWrongLine, nearest } = measureDoubt(layout, request, box, gap);
+  const measured = strip.doubts?.get(top) ?? measureDoubt(layout, request, box, gap);
+  (strip.doubts ??= new Map()).set(top, measured);
+  const { doubt, isByWrongLine, nearest } = measured;
   const leader = gap > MAX_UNJOINED || isByWrongLine ? edge : undefined;
   cost += doubt * (isAlong ? COST.alongOtherLine : COST.nearOtherLine);
   cost += COST.tight * Math.max(0, LINE_GAP + AIR - nearest);

@@ -33,9 +33,12 @@ const MIN_NAMED_WRONG = 0.05;
 const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
 
 function readLearnt({ notebook }: TeamMember): Learnt {
-  const shareOf = (wanted: number): number =>
-    notebook.filter((grade) => grade === wanted).length / notebook.length;
-  return { right: shareOf(RIGHT_NOTE), wrong: shareOf(WRONG_NOTE) };
+  let [right, wrong] = [0, 0];
+  for (const grade of notebook) {
+    if (grade === RIGHT_NOTE) right += 1;
+    if (grade === WRONG_NOTE) wrong += 1;
+  }
+  return { right: right / notebook.length, wrong: wrong / notebook.length };
 }
 
 export function averageLearnt({ members }: Team): Learnt {
@@ -79,6 +82,7 @@ export function drawAgents(stage: Stage): HitArea[] {
     const { x, y, radius } = seat;
     const { notebook, kinds, isStrong, activity } = member;
     const isLead = agent === seating.after.lead;
+    // This hides the links and tasks that pass behind it.
     surface.path({ fill: colours.paper }, (path) => circle(path, x, y, radius));
     if (!alive[agent])
       surface.path({ stroke: colours.soft, width: Math.max(1, 0.11 * radius) }, (path) => {

@@ -34,8 +34,9 @@ function setStage(marks: Marks, colours: Colours, room: Rect, team: Team, contex
   };
   const key = [after.hasTrays, after.lead, after.hub, ...new Set(after.isStrong)].join();
   const seating = context.glide?.change('Team seating', key, after) ?? atRest(after);
-  const [from, to] = [seating.before, after].map((one) => planSeats(table, members.length, one));
-  const seats = blendSeats(from, to, seating.progress);
+  const plan = (one: Seating) => planSeats(table, members.length, one);
+  const seats =
+    seating.progress < 1 ? blendSeats(plan(seating.before), plan(after), seating.progress) : plan(after);
   // A new run of the same size moves its seats through `seating`, so only a new size makes them glide.
   const group = context.glide?.place(team.label, teamLayout, seats);
   drawLeaving(surface, palette, group?.leaving);

@@ -66,11 +66,15 @@ function forEachReport({ data, time }: PanelContext, since: number, visit: (row:
 
 /**
  * Thins a web to every `stride`-th distance round the ring, which keeps it even. The longest distance stays, so that the
- * middle is never empty. A selected agent keeps all its links.
+ * middle is never empty.
  */
-function isKept({ agent, data: { n } }: PanelContext, a: number, b: number, stride: number): boolean {
-  const gap = Math.abs(a - b);
-  return a === agent || b === agent || (Math.floor(n / 2) - Math.min(gap, n - gap)) % stride === 0;
+const isKept = (distance: number, n: number, stride: number): boolean =>
+  (Math.floor(n / 2) - Math.min(distance, n - distance)) % stride === 0;
+
+function listWeb(n: number): Link[] {
+  const stride = Math.ceil(Math.floor(n / 2) / Math.max(2, Math.floor(WEB_LINKS / n)));
+  const distances = range(1, n).filter((distance) => isKept(distance, n, stride));
+  return distances.flatMap((distance) => range(n - distance).map((a): Link => [a, a + distance]));
 }
 
 function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
@@ -85,12 +89,12 @@ function listLinks({ context, team }: Stage, pattern: Pattern): Link[] {
     });
     return [...pairs.values()];
   }
-  const distances = Math.max(2, Math.floor(WEB_LINKS / graph.n));
-  const stride = pattern === 'web' ? Math.ceil(Math.floor(graph.n / 2) / distances) : 1;
-  const links: Link[] = [];
-  for (let a = 0; a < graph.n; a++)
-    for (const b of listNeighbours(graph, a)) if (a < b && isKept(context, a, b, stride)) links.push([a, b]);
-  return links;
+  if (pattern === 'web') return listWeb(graph.n);
+  return range(graph.n).flatMap((a) =>
+    listNeighbours(graph, a)
+      .filter((b) => a < b)
+      .map((b): Link => [a, b]),
+  );
 }
 
 /** The quadratic curve of a link, up to a share of its length. */
@@ -107,9 +111,9 @@ const hairline = ({ ratio = 1 }: Surface): number => 1 / ratio;
 function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grown: number): void {
   const { surface, colours, context, seats, table } = stage;
   const alive = context.data.aliveAt(context.time);
-  const usable = links.filter(([a, b]) => Math.max(a, b) < seats.length && alive[a] && alive[b]);
+  const isUsable = ([a, b]: Link) => Math.max(a, b) < seats.length && alive[a] && alive[b];
   const trace = (some: readonly Link[]) => (path: PathBuilder) => {
-    for (const link of some) {
+    for (const link of some.filter(isUsable)) {
       const [from, corner, to] = curveOf(stage, pattern, link, grown);
       path.moveTo(from.x, from.y);
       if (BOWS[pattern] === 0) path.lineTo(to.x, to.y);
@@ -124,12 +128,15 @@ function drawLinks(stage: Stage, { pattern, links }: Talk, opacity: number, grow
     opacity: Math.min(1, weight / width) * opacity * (context.agent < 0 ? 1 : DIMMED),
   };
   // In one path, crossing lines would not darken each other in an exported picture.
-  for (const [, some] of groups(usable, ([from]) => from)) surface.path(style, trace(some));
-  if (context.agent >= 0)
-    surface.path(
-      { stroke: colours.pink, width: 1.5, opacity: 0.85 * opacity },
-      trace(usable.filter((link) => link.includes(context.agent))),
-    );
+  for (const [, some] of groups(links, ([from]) => from)) surface.path(style, trace(some));
+  const { agent } = context;
+  if (agent < 0) return;
+  // A selected agent shows all its links, even in a thinned web.
+  const own =
+    pattern === 'web'
+      ? range(seats.length).map((other): Link => [agent, other])
+      : links.filter((link) => link.includes(agent));
+  surface.path({ stroke: colours.pink, width: 1.5, opacity: 0.85 * opacity }, trace(own));
 }
 
 function drawMessages(stage: Stage, pattern: Pattern): void {
@@ -142,7 +149,9 @@ function drawMessages(stage: Stage, pattern: Pattern): void {
   forEachReport(context, time - minFlight, (row) => {
     const progress = (time - sentAt[row]) / Math.max(minFlight, endedAt[row] - sentAt[row]);
     const isShown =
-      agent < 0 ? isKept(context, from[row], to[row], stride) : from[row] === agent || to[row] === agent;
+      agent < 0
+        ? isKept(Math.abs(from[row] - to[row]), seats.length, stride)
+        : from[row] === agent || to[row] === agent;
     if (!isShown || !(progress < (lost[row] ? DROP_PROGRESS : 1))) return;
     // A message begins and ends just clear of its agents' centres, where it would be hidden.
     const course = curveOf(stage, pattern, [from[row], to[row]], 0.1 + 0.85 * progress);
