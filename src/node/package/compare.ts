@@ -21,7 +21,13 @@ import { rejectMixedShares, typedValues } from './typedValues.ts';
 import { type StudyOptions, studyWithLabels } from './study.ts';
 import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
-import { describeLeftOut, type Served, type Unserved } from '../../analysis/statistics/leftOut.ts';
+import {
+  describeLeftOut,
+  isLowerBound,
+  type Served,
+  type Unserved,
+  wordBound,
+} from '../../analysis/statistics/leftOut.ts';
 import { mayLead } from '../../analysis/statistics/outcomes.ts';
 import { leftOutOfRows } from '../../analysis/studies/leftOut.ts';
 
@@ -47,7 +53,7 @@ export interface CompareOptions
 export interface Comparison {
   /** The mean of each design, with its 95% confidence interval. */
   means: Readonly<Record<string, Estimate>>;
-  /** By design, the percentage of the work that its mean leaves out, and what befell it. Absent if both serve all. */
+  /** By design, the percentage of the work that its mean leaves out, and what befell it. It has `lowerBound` if the mean is only one. */
   leftOut?: Readonly<Partial<Record<string, Unserved>>>;
   /** Second design minus first, paired by seed. */
   difference: Estimate;
@@ -57,7 +63,7 @@ export interface Comparison {
   better?: 'more' | 'less';
   /**
    * With `within`: the share of sampled settings in which the second design is better, or without `better`, higher.
-   * A setting does not count if the design that is ahead there serves clearly less. Absent, as `effects` is, if none
+   * A setting does not count if the design that is ahead there serves clearly less, or has only a lower bound. Absent, as `effects` is, if none
    * counts or some of their runs have no value.
    */
   holds?: Holds;
@@ -175,7 +181,7 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     warnings.add(`Some runs within the ranges have no value for ${measure}, so the ranges were not judged.`);
   else if (unfair > 0)
     warnings.add(
-      `In ${unfair} of ${settings} sampled settings, the design that is ahead serves clearly less of the work, so they have no winner.`,
+      `In ${unfair} of ${settings} sampled settings, the design that is ahead serves clearly less of the work${served.some(isLowerBound) ? ' or has only a lower bound' : ''}, so they have no winner.`,
     );
   return withWarnings({ ...comparison, ...sensitivity });
 }
@@ -192,10 +198,16 @@ export function describeFailures(
   }));
   const failures = describeLeftOut([first, second]);
   const verdict = leadsByFailing([first, second], better ?? 'more') ? ', so neither design wins' : '';
-  return failures && `${failures}. Only the rest counts in ${measure}${verdict}.`;
+  const bounded = [first, second].filter(isLowerBound).map(({ name }) => name);
+  const bound = wordBound(first, second);
+  const sentences = [
+    failures && `${failures}. Only the rest counts in ${measure}`,
+    bound && `For ${bounded.join(' and ')}, ${measure} is ${bound}`,
+  ].filter(Boolean);
+  return sentences.length > 0 ? `${sentences.join('. ')}${verdict}.` : undefined;
 }
 
-/** Whether the design with the better mean serves clearly less. */
+/** Whether the design with the better mean has it only because of what it leaves out. */
 function leadsByFailing([first, second]: readonly Mean[], better: 'more' | 'less'): boolean {
   const isFirstAhead = better === 'more' ? first.mean > second.mean : first.mean < second.mean;
   return isFirstAhead ? !mayLead(first, second, better) : !mayLead(second, first, better);

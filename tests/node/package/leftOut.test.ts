@@ -108,6 +108,61 @@ describe('a study', () => {
   });
 });
 
+describe('a debate’s cost', () => {
+  const COST = 'environment.cost';
+  const debating = {
+    ...scenario,
+    agents: 3,
+    topology: { id: 'complete' },
+    environment: { id: 'attempts', preset: 'mmlu', limit: 100 },
+    architecture: { id: 'sampling', strategy: 'debate' },
+  };
+  const options = { scenario: debating, measure: [COST], seeds: 3, threads: 0 };
+  const compareWith = (agents: number) =>
+    compare({
+      ...options,
+      measure: COST,
+      designs: { debate: {}, vote: { 'architecture.strategy': 'vote', agents } },
+      within: { 'environment.price': [1, 2] },
+      settings: 3,
+    });
+
+  it('wins no comparison', async () => {
+    const { means, holds, warnings } = await compareWith(9);
+    expect(means.debate.mean).toBeLessThan(means.vote.mean / 2);
+    expect(holds).toBeUndefined();
+    expect(warnings?.[0]).toMatch(/^For "debate", .* is only a lower bound, .* so neither design wins\.$/);
+  });
+
+  it('loses to a vote that is cheaper than the bound', async () => {
+    expect((await compareWith(2)).holds?.share).toBe(1);
+  });
+
+  it('is marked in a study and a run', async () => {
+    const { header, rows } = await study(options);
+    expect(summarizeStudy(header.study, rows, new Map())).toMatch(/only a lower bound[^]*≥\s\d/);
+    // Three attempts and each reply cost 1 ¢.
+    for (const { measures } of rows) expect(measures[COST]).toBeCloseTo(3 + measures['environment.replies']);
+    expect(run(debating).warnings).toContain(
+      `${COST} is only a lower bound, because a reply’s price is not known.`,
+    );
+  });
+
+  it('does not keep a table without the replies from being continued', async () => {
+    const whole = await study({ ...options, seeds: 1 });
+    const measure = whole.header.study.measure.slice(0, 2);
+    const leavesOut = whole.header.study.leavesOut?.map(({ lowerBound: _bound, ...share }) => share);
+    const header = { ...whole.header, study: { ...whole.header.study, measure, leavesOut } };
+    const rows = whole.rows.map(({ measures: { 'environment.replies': _replies, ...measures }, ...row }) => ({
+      ...row,
+      measures,
+    }));
+    new TableWriter(file('debate.csv'), header, rows).close();
+    const resumed = await study({ ...options, out: file('debate.csv') });
+    expect(resumed.rows.map(({ measures }) => Object.keys(measures))).toEqual(Array(3).fill(measure));
+  });
+});
+
 it('a run says what its times leave out', () => {
   const { measures, warnings } = run(scenario, { seconds: 60, set: { 'network.loss': 0.5 } });
   expect(warnings).toContainEqual(
