@@ -12,7 +12,7 @@ import { withFurtherValues } from '../../src/findings/points/setup.ts';
 import { readFigureSet } from '../../src/findings/runs/figureSet.ts';
 import type { Snapshot } from '../../src/findings/runs/snapshot.ts';
 import type { Scores } from '../../src/findings/scores.ts';
-import { headlineOf, runnerFor } from '../../src/node/generate/headlines.ts';
+import { runnerFor } from '../../src/node/generate/headlines.ts';
 import { findExample, snapshotAt, tweak } from '../app/playground/tweaks.ts';
 import { keep } from './walks.ts';
 
@@ -112,12 +112,12 @@ describe('a header of means', () => {
   });
 
   it('has the parts of its latency, which add up to it', async () => {
-    const { scores } = await headlineOf(findExample('microservices').document);
-    const totals = scores!.runs.map(({ means = {} }) =>
+    const scores = await scoresOf(findExample('microservices').document);
+    const totals = scores.runs.map(({ means = {} }) =>
       sum(['service', 'queueing', 'network', 'retries'], (part) => means[`environment.latency-${part}`]),
     );
     expect(totals.map((total) => `${Math.round(1000 * total)} ms`)).toEqual(
-      scores!.runs.map(({ figure }) => figure),
+      scores.runs.map(({ figure }) => figure),
     );
   });
 });
