@@ -56,7 +56,7 @@ export interface Help {
   measure: 'output' | 'batchTime' | 'taskTime' | 'pileGrowth';
   /** How long a task takes now, and the share of that which it waits. Absent where that has no steady mean. */
   task?: { seconds: number; waitingShare: number };
-  /** The share of the working time that goes into passes that are repeated. Absent unless a step conflicts. */
+  /** The share of the working time that goes into passes that are repeated. Absent in waves, and unless a step conflicts. */
   redoneShare?: number;
   /** The arrivals an hour that are left unfinished, where the agents do not keep up. */
   backlogPerHour?: number;
@@ -163,7 +163,8 @@ function describeTask(finding: ProcessFinding, now: Reading): Help['task'] {
 }
 
 function findRedoneShare({ process, agents }: System): number | undefined {
-  if (!process.steps.some(hasConflicts)) return undefined;
+  // The busy agents, and so the conflicts, dwindle in each wave, which the formula does not know.
+  if (!process.steps.some(hasConflicts) || runsInWaves(process)) return undefined;
   const { steps } = withUsualConflicts(process, agents);
   const once = steps.map((step) => ({ ...step, back: 0 }));
   return 1 - sum(workSeconds(once, agents)) / sum(workSeconds(steps, agents));

@@ -1,5 +1,6 @@
 import type { ReactNode } from 'react';
 import { formatMoney, formatNumber } from '../../../engine/contract/format.ts';
+import { hasConflicts } from '../../../engine/contract/processSteps.ts';
 import { formatStepTime } from '../../../engine/contract/processText.ts';
 import type { Gain, Help } from '../help.ts';
 import { listLimits } from '../limits.ts';
@@ -90,7 +91,7 @@ export function WhatWouldHelp(): ReactNode {
   const lacksLimit =
     finding &&
     !comparison &&
-    help?.redoneShare === undefined &&
+    !finding.process.steps.some(hasConflicts) &&
     !finding.diagnosis.cause &&
     listLimits(finding.process, 1).length === 0;
   return (

@@ -40,7 +40,7 @@ function describeUnserved({ finding, stale }: ProcessAnswer): string | undefined
 
 /** It shares its x-axis with the first curve. Undefined without a price, or if the steps have no part in the answer. */
 export function costCurveOf(answer: ProcessAnswer, document: PlaygroundDocument): AnswerCurve | undefined {
-  const { system, ownCost, stale, error } = answer;
+  const { system, ownCost, earlier, stale, error } = answer;
   if (!hasPrice(system.process) || showsOnlyMeasured(answer)) return undefined;
   const first = curveOf(answer, document);
   const isFaded = first.lines.at(0)?.isFaded;
@@ -58,7 +58,8 @@ export function costCurveOf(answer: ProcessAnswer, document: PlaygroundDocument)
       return dollars === undefined ? [] : [dotAt(label, runColour(colourIndex), agents, dollars)];
     }),
   ];
-  const highest = max(lines.flatMap(({ y }) => y)) ?? 0;
+  const before = earlier && first.earlier ? toLine(earlier) : [];
+  const highest = max([...lines, ...before].flatMap(({ y }) => y)) ?? 0;
   const needed = max(dots, ({ y }) => y) ?? highest;
   const top = HEADROOM * Math.max(needed, Math.min(highest, MAX_REACH * needed));
   const isBatch = system.process.tasks > 0;
@@ -73,6 +74,10 @@ export function costCurveOf(answer: ProcessAnswer, document: PlaygroundDocument)
     lines: lines.map((line, index) => ({ ...line, isFaded: isFaded && index === 0 })),
     dots,
     layers: [],
+    earlier:
+      first.earlier && before.length > 0
+        ? { ...first.earlier, lines: [{ ...before[0], successor: lines.length > 0 ? 0 : -1 }] }
+        : undefined,
     setting: first.setting,
     prompt: first.prompt,
     better: 'less',
