@@ -2,6 +2,7 @@
 import type { ExampleAnswer } from '../content/examples/answer.ts';
 import {
   type CardFinding,
+  type DesignPoint,
   type Evidence,
   namedSize,
   plainText,
@@ -24,7 +25,7 @@ import { findingOf, readFacts } from './general/readFacts.ts';
 import { hasOutsideChanges, hasStrongChanges, listAddedFaults } from './curves/outsideChanges.ts';
 import { haveUnequalSizes, meanAt, onlyAt, resultAt, type SimulatedCurve } from './curves/reading.ts';
 import { markSimulated } from './curves/realTeams.ts';
-import { needsLeftOut } from '../analysis/statistics/leftOut.ts';
+import { markBound, needsLeftOut, readLeftOut } from '../analysis/statistics/leftOut.ts';
 import { wordFailures } from './general/warnings.ts';
 import { findComparedRow } from '../content/schema/rows.ts';
 
@@ -75,19 +76,17 @@ function findCard(
 
 function cardFindingOf(setup: ScalingSetup, { ordered, reads }: Card): CardFinding {
   const { measure, variants, sampling, parameter, axis } = setup;
-  const unitOf = (metric: string): string | undefined =>
-    variants[0].plan.metrics.find(({ id }) => id === metric)?.unit;
+  function quote(point: DesignPoint, metric?: string): string {
+    const info = metric ? variants[0].plan.metrics.find(({ id }) => id === metric) : measure;
+    const figure = keepTogether(formatPlotted(metric ? point.metric(metric) : point.mean, info?.unit));
+    return markBound(figure, { leftOut: readLeftOut(info?.leavesOut, (id) => point.metric(id)) });
+  }
   // A few points show no trend.
   const described = reads ? ordered.map((curve) => onlyAt(curve, Number(parameter.value))) : ordered;
   const finding = { ...findingOf(setup, ordered), hasOtherSettings: hasStrongChanges(setup, ordered) };
   return {
     ...finding,
-    quote: (point, metric) =>
-      keepTogether(
-        metric
-          ? formatPlotted(point.metric(metric), unitOf(metric))
-          : formatPlotted(point.mean, measure.unit),
-      ),
+    quote,
     axis: axis.path,
     duration: keepTogether(formatTime(sampling.seconds, sampling.seconds, 2)),
     target: sampling.target,

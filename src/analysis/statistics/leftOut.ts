@@ -36,14 +36,6 @@ export interface Served {
   leftOut?: Unserved;
 }
 
-/** Traffic is a total of the run and no mean over served work, but it too falls when work is not done. */
-const TRAFFIC = ['world.sent', 'world.bytes', 'world.busiest'];
-const UNSERVED_WORK: LeftOut = { metric: 'environment.unserved', clause: 'of the work is not done' };
-
-/** The share that decides whether a design may lead on a metric of traffic, if the workload reports it. */
-export const leftOutOfTraffic = (id: string): LeftOut | undefined =>
-  TRAFFIC.includes(id) ? UNSERVED_WORK : undefined;
-
 /** For traffic where all work counts as done, but may be done badly: agents that never talk send the fewest messages. */
 export const holdAgainst = (metric: string, label: string, unit: string): HeldAgainst => ({
   metric,

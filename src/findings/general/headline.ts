@@ -19,13 +19,14 @@ import {
   wordHiddenPrice,
   wordIgnoredLies,
   wordLack,
+  wordLowerBound,
   wordOtherSizes,
   wordSizeLimit,
   wordSpared,
   wordUnranked,
   wordViolation,
 } from './warnings.ts';
-import { serveUnequally } from '../../analysis/statistics/leftOut.ts';
+import { findImbalance } from '../../analysis/statistics/outcomes.ts';
 
 const MAX_SENTENCES = 3;
 const MAX_CHARACTERS = 240;
@@ -72,7 +73,7 @@ function wordLargestGap(
   if (selected || ranked.length < 3) return undefined;
   const ends = [ranked[0], ranked[ranked.length - 1]];
   const leads = (a: Design, b: Design): boolean => isBetter(resultAt(a, at), resultAt(b, at), rules);
-  if (serveUnequally(...ranked.map((one) => resultAt(one, at)))) return undefined;
+  if (findImbalance(...ranked.map((one) => resultAt(one, at)))) return undefined;
   if (!leads(ends[0], better) && !leads(worse, ends[1])) return undefined;
   const format = topic.formatRoughly ?? topic.format;
   const means = ends.map((one) => meanAt(one, at) ?? NaN);
@@ -176,6 +177,7 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
     failure ?? figures ?? wordLoneResult(facts),
     idleAxis,
     isStated && wordContest(facts, contest, idleAxis !== undefined),
+    wordLowerBound(facts, compared),
   ]);
   const warning =
     sizeLimit ?? wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);

@@ -6,9 +6,9 @@ import { chartMetric } from './chartMetric.ts';
 import { metricOfChart, RATE_PREFIX } from '../../document/presentation.ts';
 import { combineReadings, type Figure, missingFigure, readSeed } from './figure.ts';
 import type { MetricInfo } from '../../engine/contract/frame.ts';
-import { leftOutOfTraffic, readLeftOut, type Served } from '../../analysis/statistics/leftOut.ts';
+import { readLeftOut, type Served } from '../../analysis/statistics/leftOut.ts';
 
-type Described = Pick<MetricInfo, 'label' | 'unit' | 'better' | 'kind' | 'leavesOut'>;
+type Described = Pick<MetricInfo, 'label' | 'unit' | 'better' | 'kind' | 'leavesOut' | 'fallsWith'>;
 
 export interface SeedResults {
   read(chart: string): Figure;
@@ -26,7 +26,7 @@ export const noResults: SeedResults = { read: () => missingFigure, describe: () 
 /** The work that a chart's value leaves out in these runs. */
 export const leftOutIn = (results: SeedResults, chart: string): Served['leftOut'] =>
   readLeftOut(
-    results.describe(chart)?.leavesOut ?? leftOutOfTraffic(metricOfChart(chart)),
+    results.describe(chart)?.leavesOut ?? results.describe(chart)?.fallsWith,
     (id) => results.read(id).value,
   );
 

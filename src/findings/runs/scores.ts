@@ -10,7 +10,7 @@ import type { Rules } from '../judge.ts';
 import { nameDeadline } from '../moment.ts';
 import { markWinner, noteTie, type Score, type Scores } from '../scores.ts';
 import { leftOutIn, type SeedResults } from './results.ts';
-import { noteLeftOut } from '../../analysis/statistics/leftOut.ts';
+import { listBoundMetrics, markBound, noteLeftOut } from '../../analysis/statistics/leftOut.ts';
 import { comparedBy } from '../../analysis/studies/scaling/experiment.ts';
 
 /** One run's final value of a metric, which a sentence has written. */
@@ -38,7 +38,10 @@ function findQuotedChart({ catalog, document }: Evidence, quotes: readonly Quote
 function readMeans({ document, results }: Evidence, run: number): Score['means'] {
   const { figures = [] } = document.display ?? {};
   const ids = [...figures, ...(exampleOf(document)?.answer.metrics ?? []), ...(document.view.charts ?? [])];
-  const means = ids.map((id) => [id, results[run].read(chartOfRun(document, run, id)).value] as const);
+  const bounds = listBoundMetrics(ids.flatMap((id) => results[run].describe(id) ?? []));
+  const means = [...ids, ...bounds].map(
+    (id) => [id, results[run].read(chartOfRun(document, run, id)).value] as const,
+  );
   return Object.fromEntries(means.filter(([, mean]) => Number.isFinite(mean)));
 }
 
@@ -69,7 +72,7 @@ export function scoreQuotes(evidence: Evidence, quotes: readonly Quote[]): Score
     moment: results.every(({ deadline }) => deadline) ? nameDeadline(unit, results[0].deadline) : undefined,
     ...(isContest && noteTie(judged, rules)),
     runs: figures.map(({ value }, run) => ({
-      figure: formatReading(value, unit),
+      figure: markBound(formatReading(value, unit), judged[run]),
       leftOut: noteLeftOut(judged[run]),
       means: readMeans(evidence, run),
       mark: marks[run],

@@ -29,6 +29,7 @@ import { type Quote, scoreQuotes } from './scores.ts';
 import type { Snapshot } from './snapshot.ts';
 import {
   describeLeftOut,
+  markBound,
   percentLeftOut,
   type Served,
   serveUnequally,
@@ -156,7 +157,10 @@ function createReading(evidence: Evidence, run: number, quoted: QuotedFigure[]):
       if (!Number.isNaN(value) || Number.isNaN(count)) return undefined;
       return count === 0 ? 'none' : 'few';
     },
-    text: (chart) => keepTogether(formatReading(quote(chart, { run, chart }), unit(chart))),
+    text: (chart) =>
+      markBound(keepTogether(formatReading(quote(chart, { run, chart }), unit(chart))), {
+        leftOut: leftOut(chart),
+      }),
   };
 }
 
