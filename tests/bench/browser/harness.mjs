@@ -136,6 +136,18 @@ export const sliderLatencies = (page, presses) =>
     return latencies.sort((a, b) => a - b);
   }, presses);
 
+/**
+ * Milliseconds from the start of `act` to the first frame in which `isShown`, which runs in the page, is true.
+ * @template Wanted
+ * @param {Page} page @param {() => Promise<unknown>} act @param {(wanted: Wanted) => unknown} isShown @param {Wanted} [wanted]
+ */
+export async function timeUntil(page, act, isShown, wanted) {
+  const began = performance.now();
+  await act();
+  await page.waitForFunction(/** @type {(wanted: unknown) => unknown} */ (isShown), wanted);
+  return performance.now() - began;
+}
+
 /** The examples that the catalogue links to before any More is opened. @param {Bench} bench */
 export async function listCards(bench) {
   const page = await newPage(bench);

@@ -1,5 +1,5 @@
 /** Time from opening a mystery, and from a change of its size, until its run and its figure are on screen. */
-import { describeLatencies, newPage, printRow, withBrowser } from '../browser/harness.mjs';
+import { describeLatencies, newPage, printRow, timeUntil, withBrowser } from '../browser/harness.mjs';
 
 /** Steps of Find the cause. Each draws a random case, and every size that is tried is a new one. */
 const STEPS = [
@@ -9,21 +9,16 @@ const STEPS = [
 ];
 const VISITS = 3;
 
-/** @param {import('playwright').Page} page @param {() => Promise<unknown>} act @param {string} text */
-async function timeUntilShown(page, act, text) {
-  const began = performance.now();
-  await act();
-  await page.waitForFunction((wanted) => {
-    const body = document.querySelector('.lesson-body');
-    const bars = body?.querySelector('.each-agent-menu')?.closest('figure');
-    const figures = body?.querySelector('.mystery-figures')?.textContent ?? '–';
-    return (
-      bars?.outerHTML.includes(wanted) &&
-      !figures.includes('–') &&
-      !body?.querySelector('.playground[aria-busy=true]')
-    );
-  }, text);
-  return performance.now() - began;
+/** Runs in the page. @param {string} text */
+function showsCase(text) {
+  const body = document.querySelector('.lesson-body');
+  const bars = body?.querySelector('.each-agent-menu')?.closest('figure');
+  const figures = body?.querySelector('.mystery-figures')?.textContent ?? '–';
+  return (
+    bars?.outerHTML.includes(text) &&
+    !figures.includes('–') &&
+    !body?.querySelector('.playground[aria-busy=true]')
+  );
 }
 
 await withBrowser(async (bench) => {
@@ -35,11 +30,11 @@ await withBrowser(async (bench) => {
       await page.goto(`${bench.address}#lessons`);
       await page.getByRole('link', { name: 'Find the cause', exact: true }).waitFor();
       const open = () => page.evaluate((hash) => location.assign(hash), `#lessons/find-the-cause/${step}`);
-      openings.push(await timeUntilShown(page, open, ' agents'));
+      openings.push(await timeUntil(page, open, showsCase, ' agents'));
       const field = page.locator('.mystery-task .control-value');
       for (const size of sizes) {
         await field.fill(String(size));
-        changes.push(await timeUntilShown(page, () => field.press('Enter'), `${size} agents`));
+        changes.push(await timeUntil(page, () => field.press('Enter'), showsCase, `${size} agents`));
       }
       await page.context().close();
     }
