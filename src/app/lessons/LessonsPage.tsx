@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useState } from 'react';
+import { type ReactNode, useEffect, useEffectEvent, useState } from 'react';
 import { useStore } from 'zustand';
 import { splitFragment } from '../../document/links/fragment.ts';
 import { lessonLink, RESULTS_ID } from '../../teaching/lessons/links.ts';
@@ -9,8 +9,10 @@ import { replaceHash, type Route } from '../common/store/route.ts';
 import { PresenterBar } from '../share/PresenterTools.tsx';
 import { Lazy } from '../common/Lazy.tsx';
 import { useAsync } from '../common/useAsync.ts';
-import { preloadCatalog, preloadRuns } from '../session/client.ts';
 import { LessonList } from './LessonList.tsx';
+import { preloadStep } from './preloadStep.ts';
+import { findPlace } from './store/progress.ts';
+import { currentProgress } from './store/storedProgress.ts';
 import { TeacherNotes } from './TeacherNotes.tsx';
 import './lessons.css';
 
@@ -41,11 +43,13 @@ function OpenedLesson(props: OpenedLessonProps): ReactNode {
   const { id, page, sharedCase } = props;
   const { value: opened, error } = useAsync(id, () => openWithAnswers(props));
   const isPlayed = opened !== undefined && page !== 'notes';
-  // Nearly every step has a run. Its worker and the catalog load beside the player, and not after it.
+  const preload = useEffectEvent(() => {
+    if (!opened) return;
+    const { lesson, progressKey } = opened;
+    preloadStep(lesson.steps[page ? Number(page) - 1 : findPlace(lesson, currentProgress(progressKey))]);
+  });
   useEffect(() => {
-    if (!isPlayed) return;
-    preloadRuns([]);
-    preloadCatalog();
+    if (isPlayed) preload();
   }, [isPlayed]);
   if (error !== undefined) return <LessonList problem={`The lesson could not be opened. ${error}`} />;
   if (!opened)

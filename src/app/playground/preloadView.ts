@@ -6,4 +6,5 @@ export function preloadView({ main, compared }: ViewSettings): void {
   if (main === 'compare' || main === 'stage') import('./sideBySide/CompareView.tsx').catch(() => null);
   if (picture === 'stage') import('./picture/stage/Stage.tsx').catch(() => null);
   if (picture === 'environment') import('./picture/RunEnvironment.tsx').catch(() => null);
+  if (picture === 'sequence') import('../views/sequence/SequenceDiagram.tsx').catch(() => null);
 }

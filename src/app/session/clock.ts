@@ -173,9 +173,9 @@ export class PlaybackClock {
   }
 
   /** Leaves the page's and the worker's time to some short work, without pausing. Playback goes on if it takes long. */
-  async standStillFor(work: Promise<void>): Promise<void> {
+  async standStillFor(work: Promise<void>, maxSeconds = MAX_STANDSTILL): Promise<void> {
     this.holds += 1;
-    await Promise.race([Promise.allSettled([work]), delay(1000 * MAX_STANDSTILL)]);
+    await Promise.race([Promise.allSettled([work]), delay(1000 * maxSeconds)]);
     this.holds -= 1;
     this.requestFrame();
     return work;

@@ -7,6 +7,7 @@ import { useAsync } from '../../common/useAsync.ts';
 import type { Host } from '../../playground/host.ts';
 import { Playground } from '../../playground/Playground.tsx';
 import type { PlaygroundController } from '../../playground/store/controller.ts';
+import { useStandstill } from '../../playground/playback/useStandstill.ts';
 import { useRunStyle } from '../../views/drawing/useRunStyle.ts';
 import { DiagnosisForm } from './DiagnosisForm.tsx';
 import { Reveal, WrongRepair } from './Outcome.tsx';
@@ -97,6 +98,7 @@ export function CaseView({
   const inquiry = { drawn, agents: size, repaired: isRepaired ? named : undefined, isRevealed };
   const run = useRun(controller, inquiry);
   const figures = useFigures(inquiry, tried);
+  useStandstill(controller.clock, run.isOpen === true && Number.isNaN(figures.broken(size)));
   const host = useMemo(() => hostOf(mystery), [mystery]);
   const runStyle = useRunStyle();
   const taskBox = useRef<HTMLDivElement>(null);
