@@ -1,17 +1,15 @@
 import { WORKFLOW_SCENARIO } from '../../input/workflow/scenario.ts';
+import { fetchModulesAhead } from '../../worker/fetchAhead.ts';
 import { preloadCatalog, preloadRuns } from '../session/client.ts';
+import { preloadImport } from './preloadImport.ts';
 import { preloadView } from './preloadView.ts';
-import { callEditorOnce } from './store/editorClient.ts';
 
 /** Fetches what the first picture of a pasted chart needs. Opening the chart reports a failure. */
 export function preloadChart(): void {
+  preloadImport('workflow');
+  fetchModulesAhead([WORKFLOW_SCENARIO]);
   preloadCatalog();
   preloadRuns([{ scenario: WORKFLOW_SCENARIO, commands: [] }]);
   preloadView({ main: 'environment' });
-  void Promise.allSettled([
-    callEditorOnce((editor) => editor.preload(WORKFLOW_SCENARIO)),
-    import('./PlaygroundPage.tsx'),
-    import('./files/store/importing.ts'),
-    import('./editors/roles/RoleTable.tsx'),
-  ]);
+  void Promise.allSettled([import('./PlaygroundPage.tsx'), import('./editors/roles/RoleTable.tsx')]);
 }

@@ -105,7 +105,14 @@ export async function openFile(
   const isWorkflow = !requestedKind && isDirectedFlowchart(normalizeText(text));
   const kind = isWorkflow ? 'workflow' : requestedKind;
   const likelyKind = chosenKind({ ...options, kind }) ?? guessKind(text, file.name)?.kind;
-  if (likelyKind) await loadModulesFor(current, DEFAULT_SCENARIOS[likelyKind], activatingValues(likelyKind));
+  // The import consults only the module that holds the data, the present protocol and a team's budget.
+  const { protocol, architecture } = current;
+  if (likelyKind)
+    await loadModulesFor(
+      activatingValues(likelyKind),
+      { protocol, architecture },
+      { architecture: DEFAULT_SCENARIOS[likelyKind].architecture },
+    );
   const imported = withContext(file.name, () => importFile(text, file.name, { ...options, kind }));
   // A file that holds no data must be a saved document.
   if (!imported) return openSaved(text, file.name);

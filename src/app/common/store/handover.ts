@@ -64,6 +64,9 @@ export async function openOwnFiles(files: readonly File[]): Promise<boolean> {
   return files.length === 1;
 }
 
+/** Dropped files that no section has taken. Asking again would read them again. */
+export const unclaimedFiles = new WeakSet<File>();
+
 /** Offers the files to each section, in the order of registration. Returns whether one took them. */
 export async function offerToSections(files: readonly File[]): Promise<boolean> {
   for (const [section, handler] of handlers) if (section !== 'work' && (await handler(files))) return true;

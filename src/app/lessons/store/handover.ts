@@ -1,3 +1,4 @@
+import { lessonLink, RESULTS_ID } from '../../../teaching/lessons/links.ts';
 import { readOwnFormat } from '../../common/store/handover.ts';
 import { requireSamePage } from '../../common/store/openingFile.ts';
 import { navigate, sectionOf } from '../../common/store/route.ts';
@@ -14,7 +15,6 @@ export async function includesResults(files: readonly File[], isInLessons: boole
 
 /** Opens a lesson, or students' result files, in the Lessons section. Returns whether it did. */
 export async function offerToLessons(files: readonly File[]): Promise<boolean> {
-  const { lessonLink, RESULTS_ID } = await import('../../../teaching/lessons/links.ts');
   const resultsLink = lessonLink(RESULTS_ID);
   const isInLessons = sectionOf(location.hash) === 'lessons';
   if (location.hash === `#${resultsLink}` || (await includesResults(files, isInLessons))) {

@@ -5,6 +5,7 @@ import { looksLikeTrace } from '../../formats.ts';
 import { openEvaluation } from '../../../../app/common/store/dialogs.ts';
 import { requireSamePage } from '../../../../app/common/store/openingFile.ts';
 import { navigate } from '../../../../app/common/store/route.ts';
+import { callTraceWorker } from './connection.ts';
 
 const HEAD_BYTES = 262_144;
 const MAX_SNIFFED_FILES = 10;
@@ -52,9 +53,11 @@ export async function offerToAttempts(files: readonly File[]): Promise<boolean> 
   if (heads.some((head) => looksLikeTrace(head, { isSure: true }))) return false;
   const isZstd = files.some(({ name }) => name.endsWith('.zst'));
   const size = files.reduce((sum, file) => sum + file.size, 0);
-  const isWorthParsing = size <= MAX_UNNAMED_BYTES || isZstd || heads.some(hasAttemptColumns);
+  const isLikely = heads.some(hasAttemptColumns);
+  const isWorthParsing = size <= MAX_UNNAMED_BYTES || isZstd || isLikely;
   if (!isWorthParsing) return false;
-  const { callTraceWorker } = await import('./connection.ts');
+  // The dialog reports a failure.
+  if (isLikely) import('../attempts/AttemptsPanel.tsx').catch(() => null);
   const isEvaluation = await callTraceWorker((remote) => remote.holdsEvaluation(files));
   requireSamePage(files[0]);
   if (!isEvaluation) return false;
