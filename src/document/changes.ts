@@ -1,7 +1,7 @@
 /** What a visitor has changed since the start, action by action and in each control's words, and how to undo it. */
 import { groups } from 'd3';
 import type { PlaygroundDocument } from '../content/schema/document.ts';
-import { presetPaths } from '../content/schema/presets.ts';
+import { findRow, PRESETS, presetPaths } from '../content/schema/rows.ts';
 import type { PartDescription } from '../engine/contract/description.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { capitalize } from './format.ts';
@@ -70,8 +70,9 @@ function describeChange(
     nameSetting(catalog, display, scenarios[0], asShare(difference, parameter)),
   ).replace(/ on$/, '');
   if (missing) return { label, undoneLabel: `With ${missing}` };
-  if (display?.presets && presetPaths(display).includes(path) && !view.controls?.includes(path))
-    return { label: display.presets.label, undoneLabel: `${display.presets.label} undone` };
+  const menu = findRow(display, PRESETS);
+  if (menu && presetPaths(display).includes(path) && !view.controls?.includes(path))
+    return { label: menu.label, undoneLabel: `${menu.label} undone` };
   const isSwitchedOn = switchesOf(display).some(
     (one) => one.path === path && parameter?.value === switchValue(one, true),
   );

@@ -1,6 +1,5 @@
 /** Lists how two scenarios or runs differ, each difference with a short text such as "Fanout = 3". */
 import type { PlaygroundDocument, RunSpec } from '../content/schema/document.ts';
-import { presetPaths } from '../content/schema/presets.ts';
 import type { Command } from '../engine/contract/command.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { formatCount } from './format.ts';
@@ -19,7 +18,7 @@ import {
   isSameParam,
 } from './parameters.ts';
 import { switchPaths } from './switches.ts';
-import { findRow, findRowSetting, rowLimits, setsOneParameter } from '../content/schema/rows.ts';
+import { findRow, findRowSetting, presetPaths, rowLimits, setsOneParameter } from '../content/schema/rows.ts';
 import { findOption, findOptionAt } from './rows.ts';
 import type { DisplaySettings } from '../content/schema/display.ts';
 

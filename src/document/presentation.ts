@@ -6,7 +6,6 @@ import type {
   RunSpec,
   ViewSettings,
 } from '../content/schema/document.ts';
-import { PRESETS, presetPaths } from '../content/schema/presets.ts';
 import { DEGREE_PICTURE } from '../engine/contract/degreePicture.ts';
 import { type Demo, type DemoFamily } from '../engine/contract/demo.ts';
 import { finderOf } from '../engine/contract/description.ts';
@@ -30,7 +29,7 @@ import {
   withValue,
 } from './parameters.ts';
 import { isRewired, withoutFormerTopology } from './rewiring.ts';
-import { buildsDesign } from '../content/schema/rows.ts';
+import { buildsDesign, findRow, PRESETS, presetPaths } from '../content/schema/rows.ts';
 
 /** Marks a chart of a running total's increase per second: "rate:world.sent". */
 export const RATE_PREFIX = 'rate:';
@@ -228,7 +227,7 @@ function withUsableAction(catalog: Catalog, document: PlaygroundDocument, exampl
       !ownerOf(path) || (findParameter(catalog, scenario, path) && !staysOff(`${ownerOf(path)}.enabled`)),
   );
   const lacksMenu =
-    !display?.presets && presetPaths(example.document.display).some((path) => paths.includes(path));
+    !findRow(display, PRESETS) && presetPaths(example.document.display).some((path) => paths.includes(path));
   const isUnfair = paths.some((path) => reachesOneRun(catalog, document, path));
   return isUsable && !lacksMenu && !isUnfair
     ? example

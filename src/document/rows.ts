@@ -1,7 +1,7 @@
 /** Which option of a row a scenario has, and the scenario with another. */
 import type { DisplaySettings, Row, RowOption } from '../content/schema/display.ts';
 import type { PlaygroundDocument } from '../content/schema/document.ts';
-import { buildsDesign, findRow, findRowSetting } from '../content/schema/rows.ts';
+import { buildsDesign, findRow, findRowSetting, listDesignRows } from '../content/schema/rows.ts';
 import type { Scenario } from '../engine/contract/scenario.ts';
 import { type Catalog, findParameter, modulesOf, parametersOf, withValue } from './parameters.ts';
 
@@ -46,12 +46,12 @@ export const fitsScenario = (catalog: Catalog, scenario: Scenario, { options }: 
     );
   });
 
-/** The rows that can be used at the scenario's present settings. */
+/** The rows of designs that can be used at the scenario's present settings. */
 export const listUsableRows = (
   catalog: Catalog,
   display: DisplaySettings | undefined,
   scenario: Scenario,
-): Row[] => display?.rows?.filter((row) => fitsScenario(catalog, scenario, row)) ?? [];
+): Row[] => listDesignRows(display).filter((row) => fitsScenario(catalog, scenario, row));
 
 /** The row whose other options are shown beside the user's design. Other runs on screen take their place. */
 export function findTouchedRow(catalog: Catalog, document: PlaygroundDocument): Row | undefined {

@@ -5,7 +5,6 @@
  */
 import type { DisplaySettings, NamedSwitch, Obstacle } from '../content/schema/display.ts';
 import type { PlaygroundDocument } from '../content/schema/document.ts';
-import { presetPaths } from '../content/schema/presets.ts';
 import { rowIds } from '../content/schema/rows.ts';
 import { finderOf } from '../engine/contract/description.ts';
 import type { Scenario, SingleFamily } from '../engine/contract/scenario.ts';
@@ -104,7 +103,6 @@ function followGoal(move: Move, display: DisplaySettings): DisplaySettings {
     figures: figures?.filter(isMeasured),
     tally: tally && [tally.count, tally.of].every(isMeasured) ? tally : undefined,
     ...(isReplaced(move, mainFamilyOf(move.after)) && { runNotes: undefined, pictures: undefined }),
-    ...(presetPaths(display).some((path) => followPath(move, path) !== path) && { presets: undefined }),
   };
 }
 
@@ -119,6 +117,7 @@ function followDisplay(move: Move, display: DisplaySettings, keepsGoal: boolean)
     sliderStops: followStops(move, display),
     obstacles: followObstacles(move, display),
     rows: rows?.length ? rows : undefined,
+    buildsDesign: rows?.length ? display.buildsDesign : undefined,
     drawing: display.drawing && followPath(move, display.drawing),
   };
 }

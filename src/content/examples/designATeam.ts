@@ -123,6 +123,7 @@ export const designATeamExamples = defineExamples([
     keywords:
       'build, combine, architecture, communication, learning, mix of models, generalists, orchestrator, hub, whole system',
     rows: teamRows,
+    buildsDesign: true,
     obstacles,
     mainFigure: 'environment.output',
     figures: ['environment.failed', 'environment.cost'],

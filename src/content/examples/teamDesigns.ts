@@ -1,5 +1,6 @@
 import { findRealTeam, planningTask, RARE_GAIN, type RealTeam, teamTasks } from '../measuredTeams/tasks.ts';
 import { defineExamples } from './define.ts';
+import { PRESETS } from '../schema/rows.ts';
 import type { ReadSetting } from '../schema/setting.ts';
 import { type CardFinding, type Evidence, type Finding, named, say, type Wording } from './finding.ts';
 import { because } from './lines.ts';
@@ -89,7 +90,7 @@ export const teamDesignExamples = defineExamples([
       'architecture.decentralized': 'peers debate, and may copy errors',
       'architecture.hybrid': 'two checks, by peers and the orchestrator',
     },
-    presets: { label: 'Task', options: teamTasks.map(({ label, set }) => ({ label, set })) },
+    rows: [{ id: PRESETS, label: 'Task', options: teamTasks.map(({ label, set }) => ({ label, set })) }],
     measuredTeams: true,
     menu: 'architecture',
     // With the single agent, these are the five designs of the paper that the model is fitted to.

@@ -1,6 +1,5 @@
 /** The six benchmarks of Kim et al. (arXiv:2512.08296) as simulated tasks, and what real teams scored on them. */
 import type { Preset } from '../schema/display.ts';
-import { findPreset } from '../schema/presets.ts';
 import type { ReadSetting } from '../schema/setting.ts';
 import results from './tasks.json' with { type: 'json' };
 
@@ -68,9 +67,13 @@ export const realTeamBounds = results.flatMap(({ single, team, margin }) => [
   team - single + margin,
 ]);
 
+/** The task whose values a run has. */
+export const findTeamTask = (setting: ReadSetting): TeamTask | undefined =>
+  teamTasks.find(({ set }) => Object.entries(set).every(([path, value]) => setting(path) === value));
+
 /** What was measured for a run's task and design, if anything. */
 export function findRealTeam(setting: ReadSetting): RealTeam | undefined {
-  const task = findPreset(teamTasks, setting);
+  const task = findTeamTask(setting);
   const result = results.find(
     ({ benchmark, design }) => benchmark === task?.benchmark && design === setting('architecture.id'),
   );

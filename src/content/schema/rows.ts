@@ -1,5 +1,8 @@
-/** A document's rows of buttons, as far as they can be read without the catalog. */
+/** A document's rows, as far as they can be read without the catalog. */
 import type { DisplaySettings, NamedLimit, Row } from './display.ts';
+
+/** The id of the row that is a menu of named settings, such as kinds of task. They are conditions, and not designs. */
+export const PRESETS = 'presets';
 
 export const findRow = (display: DisplaySettings | undefined, id: string | undefined): Row | undefined =>
   display?.rows?.find((row) => row.id === id);
@@ -14,9 +17,23 @@ export const pathsOfRow = ({ options }: Row): string[] => [
   ...new Set(options.flatMap(({ set }) => Object.keys(set))),
 ];
 
-/** The row that sets a path, or the module to which that path belongs. */
+/** The menu of presets as a list of controls, which is empty without one. */
+export const presetControls = (display?: DisplaySettings): string[] =>
+  rowIds(display).filter((id) => id === PRESETS);
+
+/** The parameters that the menu of presets sets. */
+export const presetPaths = (display?: DisplaySettings): string[] =>
+  display?.rows?.filter(({ id }) => id === PRESETS).flatMap(pathsOfRow) ?? [];
+
+/** The rows whose options are designs, or parts of one. */
+export const listDesignRows = (display?: DisplaySettings): Row[] =>
+  display?.rows?.filter(({ id }) => id !== PRESETS) ?? [];
+
+/** The row of designs that sets a path, or the module to which that path belongs. */
 export const findRowSetting = (display: DisplaySettings | undefined, path: string): Row | undefined =>
-  display?.rows?.find((row) => pathsOfRow(row).some((own) => path === own || path.startsWith(`${own}.`)));
+  listDesignRows(display).find((row) =>
+    pathsOfRow(row).some((own) => path === own || path.startsWith(`${own}.`)),
+  );
 
 /** Whether a row is another control for one parameter, whose path is then its id. */
 export const setsOneParameter = (row: Row): boolean =>
@@ -24,8 +41,7 @@ export const setsOneParameter = (row: Row): boolean =>
 
 /** A row that no parameter's menu stands for, and that is therefore a choice of its own in Compare. */
 export function findCompoundRow(display: DisplaySettings | undefined, id: string): Row | undefined {
-  const row = findRow(display, id);
-  return row && !setsOneParameter(row) ? row : undefined;
+  return listDesignRows(display).find((row) => row.id === id && !setsOneParameter(row));
 }
 
 /** Everything that tells a row's options apart: its paths, and the parameters that its modules set. */
@@ -38,15 +54,10 @@ export const listRowSettings = ({ options }: Row): string[] =>
         : path,
     );
 
-/**
- * A document's only row, if it sets one parameter. Its options are then the designs that the page compares, with a
- * colour each and a part in the headline.
- */
-export function findComparedRow(display?: DisplaySettings): Row | undefined {
-  const [row, ...others] = display?.rows ?? [];
-  return row && others.length === 0 && setsOneParameter(row) ? row : undefined;
-}
-
 /** Whether the page is about one design, which the user puts together from its rows. */
 export const buildsDesign = (display?: DisplaySettings): boolean =>
-  rowIds(display).length > 0 && !findComparedRow(display);
+  display?.buildsDesign === true && listDesignRows(display).length > 0;
+
+/** The row whose options are the designs that the page compares, with a colour each and a part in the headline. */
+export const findComparedRow = (display?: DisplaySettings): Row | undefined =>
+  buildsDesign(display) ? undefined : display?.rows?.find(setsOneParameter);

@@ -1,6 +1,7 @@
 import type { Example } from '../../content/examples/example.ts';
 import { defaultExample, examples } from '#examples';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
+import { findRow, PRESETS } from '../../content/schema/rows.ts';
 import { yourSystem } from '../../content/yourSystem/yourSystem.ts';
 import { splitFragment, YOUR_SYSTEM_LINK } from './fragment.ts';
 import { hashForKey } from './longTexts.ts';
@@ -10,7 +11,7 @@ export const exampleLink = (id: string): string => `playground?example=${id}`;
 
 /** Whether a document has the Measured view, in which its menu of tasks chooses among the studies of real teams. */
 export const offersStudies = ({ display }: PlaygroundDocument): boolean =>
-  Boolean(display?.measuredTeams && display.presets);
+  Boolean(display?.measuredTeams && findRow(display, PRESETS));
 
 export const studiesLink = (id: string): string => `${exampleLink(id)}&view=studies`;
 

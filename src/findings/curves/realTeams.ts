@@ -1,9 +1,13 @@
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { offersStudies, originalOf } from '../../document/links/exampleLink.ts';
-import { findPreset } from '../../content/schema/presets.ts';
 import { say, type Wording } from '../../content/examples/finding.ts';
-import { findRealTeam, type RealTeam, type TeamTask, teamTasks } from '../../content/measuredTeams/tasks.ts';
+import {
+  findRealTeam,
+  findTeamTask,
+  type RealTeam,
+  type TeamTask,
+} from '../../content/measuredTeams/tasks.ts';
 import { changesBeyondControls } from '../../document/differences.ts';
 import { settingsOf } from '../../document/givenLabels.ts';
 import type { Catalog } from '../../document/parameters.ts';
@@ -15,7 +19,7 @@ type MeasuredLayer = Extract<CurveLayer, { kind: 'measured' }>;
 
 /** The benchmark that a document's menu of tasks has chosen. */
 export const teamTaskOf = (catalog: Catalog, document: PlaygroundDocument): TeamTask | undefined =>
-  offersStudies(document) ? findPreset(teamTasks, settingsOf(catalog, document)) : undefined;
+  offersStudies(document) ? findTeamTask(settingsOf(catalog, document)) : undefined;
 
 /** Whether that is a benchmark which the model was not fitted to. */
 export const isUnfitted = (catalog: Catalog, document: PlaygroundDocument): boolean =>

@@ -1,6 +1,6 @@
 /** Orders a scenario's parameters by how likely they are to move its measure, from what is declared about them. */
 import { sort } from 'd3';
-import { presetPaths } from '../../content/schema/presets.ts';
+import { presetPaths } from '../../content/schema/rows.ts';
 import { scenarioDifferences } from '../../document/differences.ts';
 import { modulesOf, ownerOf } from '../../document/parameters.ts';
 import { finderOf } from '../../engine/contract/description.ts';

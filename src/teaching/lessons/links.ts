@@ -2,6 +2,7 @@ import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import { formatQuantity } from '../../engine/contract/format.ts';
 import { packJson, unpackJson } from '../../document/links/packedJson.ts';
 import { MODEL_REVISION } from '../../document/links/savedFile.ts';
+import { writePresets } from '../../document/links/storedRows.ts';
 import { LESSON_FORMAT, LESSON_VERSION, type Lesson, toStudentCopy } from './lesson.ts';
 import type { WrittenStep } from './schema.ts';
 
@@ -14,18 +15,28 @@ const STUDENT_PREFIX = 'student.';
 /** A lesson whose steps may still name their Playground by a link or an id. */
 export type WrittenLesson = Omit<Lesson, 'steps'> & { steps: readonly WrittenStep[] };
 
-const toJson = (lesson: WrittenLesson): object => ({
+function toStoredStep(step: WrittenStep): WrittenStep {
+  const playground = step.playground as Partial<PlaygroundDocument> | undefined;
+  return playground?.display
+    ? { ...step, playground: { ...playground, display: writePresets(playground.display) } }
+    : step;
+}
+
+/** A lesson as its file and its link hold it. */
+export const lessonToJson = (lesson: WrittenLesson): object => ({
   format: LESSON_FORMAT,
   version: LESSON_VERSION,
   models: MODEL_REVISION,
   ...lesson,
+  steps: lesson.steps.map(toStoredStep),
 });
 
-export const encodeLessonFile = (lesson: Lesson): string => `${JSON.stringify(toJson(lesson), null, 2)}\n`;
+export const encodeLessonFile = (lesson: Lesson): string =>
+  `${JSON.stringify(lessonToJson(lesson), null, 2)}\n`;
 
 /** A whole lesson as text that takes the place of a built-in lesson's id in links. */
 export function packLesson(lesson: WrittenLesson): string {
-  const packed = PACKED_PREFIX + packJson(toJson(lesson));
+  const packed = PACKED_PREFIX + packJson(lessonToJson(lesson));
   if (packed.length <= MAX_URL_LENGTH) return packed;
   throw new RangeError(
     `lesson: ${formatQuantity(packed.length, 'B')} when compressed; expected at most ${formatQuantity(MAX_URL_LENGTH, 'B')}. Use smaller graphs or data sets.`,

@@ -32,7 +32,6 @@ import { findQuestion } from '../../document/links/questionLookup.ts';
 import { questionViews } from '../../document/links/questionLink.ts';
 import { questionControls } from './questionControls.ts';
 import { checkTourStep, readLessonFields, readStepFields, type WrittenStep } from './schema.ts';
-import { presetControls } from '../../content/schema/presets.ts';
 import { rowIds } from '../../content/schema/rows.ts';
 
 export interface LoadedLesson {
@@ -154,7 +153,6 @@ function loadPlayground(step: WrittenStep, context: Context): PlaygroundDocument
   requireKnown('controls', step.controls, [
     ...single,
     ...several,
-    ...presetControls(document.display),
     ...rowIds(document.display),
     ...parameterPaths(complete),
   ]);

@@ -1,5 +1,8 @@
 import { beforeEach, describe, expect, it } from 'vitest';
 import { type Lesson, toStudentCopy } from '../../../src/teaching/lessons/lesson.ts';
+import { buildsDesign, findRow, PRESETS } from '../../../src/content/schema/rows.ts';
+import { loadLink } from '../../../src/document/links/load.ts';
+import { writeRows } from '../../../src/document/links/storedRows.ts';
 import { packLesson } from '../../../src/teaching/lessons/links.ts';
 import { loadLesson } from '../../../src/teaching/lessons/load.ts';
 import { findAnswer } from '../../../src/app/lessons/store/options.ts';
@@ -32,6 +35,25 @@ const answerIn = (id: string) => (index: number, answer: number) =>
 beforeEach(() => noticeStore.setState({ notices: [] }));
 
 describe('a draft', () => {
+  it('with rows in their stored form is edited and graded with them, and knows its own link and file', () => {
+    const steps = ['team-designs', 'design-a-team'].map((id) => {
+      const { document } = loadLink(id);
+      return { id, title: id, playground: { ...document, display: writeRows(document.display!) } };
+    });
+    const stored = { models: 8, id: 'former-rows', revision: 1, title: 'Former rows', steps };
+    drafts.lessonWork.save(stored.id, { ...stored, handedOut: [stored] });
+    const draft = draftOf(stored.id);
+    const lessons = [draft.lesson, ...versions.listGradedVersions(draft)];
+    expect(lessons).toHaveLength(3);
+    for (const [menu, design] of lessons.map((one) => one.steps)) {
+      expect(findRow(menu.playground?.display, PRESETS)?.label).toBe('Task');
+      expect(buildsDesign(design.playground?.display)).toBe(true);
+    }
+    const opened = { ...stored, title: 'As loading changed it' };
+    expect(drafts.draftForEditing(packLesson(stored), opened)).toBe(stored.id);
+    expect(drafts.keepLesson(opened, 'own.json', stored)).toBe(stored.id);
+  });
+
   it('gets every deleted step back in its place', () => {
     const id = drafts.createDraft(lesson);
     for (const index of [1, 1]) deleteStep(id, draftOf(id).lesson, index);

@@ -7,8 +7,7 @@ import { switchPaths } from '../../../src/document/switches.ts';
 import type { PlaygroundDocument } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { catalog, findExample, simulate, snapshotAt } from './tweaks.ts';
-import { presetControls } from '../../../src/content/schema/presets.ts';
-import { buildsDesign } from '../../../src/content/schema/rows.ts';
+import { buildsDesign, findRow, PRESETS, presetControls } from '../../../src/content/schema/rows.ts';
 
 const stateAt = (document: PlaygroundDocument, time: number, ready?: number): string =>
   statePlayhead(catalog, snapshotAt(document, time, ready));
@@ -27,7 +26,7 @@ describe.each(examples)('example $id', (example) => {
     expect(isDesign ? [6] : [3, 4, 5]).toContain(
       controls.length + (display?.obstacles ? 1 : 0) + presetControls(display).length,
     );
-    const chosen = display?.presets?.options.find(({ set }) => set === action?.set);
+    const chosen = findRow(display, PRESETS)?.options.find(({ set }) => set === action?.set);
     expect([...controls, ...switchPaths(display), ...Object.keys(chosen?.set ?? {})]).toEqual(
       expect.arrayContaining(Object.keys(action?.set ?? {})),
     );

@@ -9,7 +9,7 @@ import {
 } from '../../../src/content/schema/document.ts';
 import { examples } from '../../../src/content/examples/index.ts';
 import { describe as describeCatalog } from '../../../src/engine/describe.ts';
-import { PRESETS, presetControls, presetPaths } from '../../../src/content/schema/presets.ts';
+import { PRESETS, presetControls, presetPaths } from '../../../src/content/schema/rows.ts';
 
 const single = (view: ViewSettings): PlaygroundDocument => ({ ...blankDocument, view });
 const compared = (view: ViewSettings): PlaygroundDocument => ({ ...single(view), pinned: [blankDocument] });

@@ -149,7 +149,7 @@ it('keeps the runs and the slider of an earlier link, and claims no measurement 
 it('suggests a task only to a file that has the menu of tasks', () => {
   const { file } = JSON.parse(read('tests/document/links/corpus/release-0.9/cards.json'))['team-designs'];
   const { document } = loadJson(file);
-  expect(document.display?.presets).toBeUndefined();
+  expect(document.display?.rows).toBeUndefined();
   expect(headingOf(catalog, document)).toMatchObject({ suggestion: undefined, action: undefined });
   expect(headingOf(catalog, card).suggestion).toBe('set Task to Planning.');
 });
@@ -161,6 +161,6 @@ it('keeps any document’s presets, and names those that set no parameter of it'
     display: { presets: { label: 'Load', options: [{ label: 'Heavy', set }] } },
   });
   const valid = withPreset({ agents: 9, 'environment.steps': 20 });
-  expect(loadJson(valid).document.display).toEqual(valid.display);
+  expect(loadJson(valid).document.display).toEqual({ rows: [{ id: 'presets', ...valid.display.presets }] });
   expect(loadJson(withPreset({ 'learner.rate': 1 })).notices.join()).toMatch(/display\.presets/);
 });

@@ -1,4 +1,6 @@
+import { range } from 'd3';
 import { expect, it } from 'vitest';
+import { buildsDesign, findComparedRow } from '../../../src/content/schema/rows.ts';
 import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { omitDefaultDisplay } from '../../../src/document/links/exampleLink.ts';
 import { encodeLink } from '../../../src/document/links/link.ts';
@@ -87,7 +89,35 @@ it('opens stored alternatives as a row, and saves that row as it was', () => {
   expect(documentToJson(document).display).toEqual({ alternatives });
 });
 
+const rowOf = (id: string, values: number[]) => ({
+  id,
+  label: 'Row',
+  options: values.map((value) => ({ label: `Option ${value}`, set: { [id]: value } })),
+});
+const loss = rowOf('network.loss', [0, 0.1]);
+const latency = rowOf('network.meanSeconds', [1, 2]);
+const presets = { label: 'Load', options: rowOf('agents', range(2, 26)).options };
+
 it.each([
+  ['one row of one parameter', { rows: [loss] }, loss],
+  ['such a row beside presets', { presets, rows: [loss] }, loss],
+  ['several rows', { rows: [loss, latency] }, 'design'],
+  ['a row of several settings', { rows: rows(2) }, 'design'],
+  ['one row that declares a design', { rows: [loss], buildsDesign: true }, 'design'],
+  ['several rows that declare none', { rows: [latency, loss], buildsDesign: false }, latency],
+  ['presets alone', { presets }, undefined],
+])('knows the use of %s, and saves the settings as they were', (_, display, use) => {
+  const { document, notices } = loadJson({ ...runs, models: 1000, display });
+  expect(notices).toEqual([]);
+  expect(buildsDesign(document.display) ? 'design' : findComparedRow(document.display)).toEqual(use);
+  expect(documentToJson(document).display).toEqual(display);
+  // The record of an example's versions has the page's own form.
+  expect(loadJson({ ...document, models: 1000 }).document.display).toEqual(document.display);
+});
+
+it.each([
+  [{ rows: [{ id: 'load', ...presets }] }, /display\.rows: .*at most 7 options/],
+  [{ presets: { label: 'Load' } }, /display\.presets: .*at most 24 options/],
   [{ tally: { count: 'environment.have' } }, /display\.tally: .*count, of, text/],
   [{ sliderRanges: { agents: [9, 2] } }, /display\.sliderRanges: .*ascending/],
   [{ drawing: 'environment.id' }, /display\.drawing: "environment\.id"; expected the path/],

@@ -1,5 +1,6 @@
 /** What release 0.10 added must still be accepted. Its files are frozen in corpus/release-0.10. */
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { encodeLessonFile } from '../../../src/teaching/lessons/links.ts';
 import { buildRoster } from '../../../src/app/lessons/results/store/roster.ts';
 import { formerProgressKey } from '../../../src/app/lessons/store/former/upgrade.ts';
 import { readResult } from '../../../src/app/lessons/store/resultFile.ts';
@@ -110,11 +111,16 @@ describe('lessons', () => {
     const draft = JSON.parse(
       storage.draft.local[`murmuration.lesson-draft.${storage.draft.link.split('/').at(-1)}`],
     );
-    for (const stored of [tour, draft])
-      expect(loadLesson({ format, version, ...stored })).toMatchObject({
-        lesson: { steps: [{ action, controls, playground }] },
-        notices: [],
+    for (const stored of [tour, draft]) {
+      const { lesson, notices } = loadLesson({ format, version, ...stored });
+      expect(notices).toEqual([]);
+      expect(lesson.steps[0].playground?.display?.rows).toEqual([
+        { id: 'presets', ...playground.display.presets },
+      ]);
+      expect(JSON.parse(encodeLessonFile(lesson))).toMatchObject({
+        steps: [{ action, controls, playground }],
       });
+    }
   });
 
   it('homework on the changed examples is accepted', () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { teamTasks } from '../../../src/content/measuredTeams/tasks.ts';
 import { type ChoiceRule, findAdjustments } from '../../../src/app/lessons/store/adjustments.ts';
 import { verifySolution } from '../../../src/app/lessons/results/store/verify.ts';
 import { type Attempt, attemptOf } from '../../../src/app/lessons/store/challenge.ts';
@@ -72,7 +73,7 @@ async function check(
 }
 
 describe('Check grades what a control has set', () => {
-  it.each(teams.display!.presets!.options)('the preset $label', async ({ set }) => {
+  it.each(teamTasks)('the preset $label', async ({ set }) => {
     const chosen = withSettings(teams.scenario, set);
     expect((await check(['presets'], teams, chosen)).scenario).toEqual(chosen);
     expect((await check(['agents'], teams, chosen)).scenario).toEqual(teams.scenario);

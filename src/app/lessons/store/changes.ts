@@ -3,7 +3,6 @@
  * from them. Changes that the step does not allow are left out, so they cannot be used to solve its challenge.
  */
 import type { DisplaySettings } from '../../../content/schema/display.ts';
-import { PRESETS, presetPaths } from '../../../content/schema/presets.ts';
 import type { Solution, Stage } from '../../../teaching/lessons/lesson.ts';
 import type { Command } from '../../../engine/contract/command.ts';
 import type { Value } from '../../../engine/contract/params.ts';
@@ -46,18 +45,17 @@ function listControlPaths({ controls = ALL_CONTROLS }: Permissions, display: Dis
   return controls.flatMap((path) => {
     const row = findRow(display, path);
     const amount = display.obstacles?.find((obstacle) => obstacle.path === path)?.amount;
-    const isNamedSettings = path === PRESETS || (row && !setsOneParameter(row));
+    const isNamedSettings = row && !setsOneParameter(row);
     return [...(isNamedSettings ? [] : [path]), ...[amount, row?.limit].flatMap((one) => one?.path ?? [])];
   });
 }
 
-/** What the step's menu of presets and its rows can set. */
+/** What the step's rows can set. */
 function listOfferedSettings(
   { controls = [] }: Permissions,
-  { presets, rows = [] }: DisplaySettings = {},
+  { rows = [] }: DisplaySettings = {},
 ): Settings[] {
-  const menus = [...(presets ? [{ ...presets, id: PRESETS }] : []), ...rows];
-  return menus
+  return rows
     .filter(({ id }) => controls.includes(id))
     .flatMap(({ options }) => options.map(({ set }) => set));
 }
@@ -75,7 +73,7 @@ function isControlled(step: Permissions, { display }: Start, path: string): bool
   return paths.includes(path) || paths.includes(path.split('.')[0]);
 }
 
-/** The menu of presets and the rows offer only their own values. */
+/** The rows offer only their own values. */
 const isAllowed = (step: Permissions, start: Start, path: string, value: unknown): boolean =>
   isControlled(step, start, path) ||
   listOfferedSettings(step, start.display).some((set) => isSameValue(set[path], value));
@@ -90,11 +88,7 @@ export function changesOf(
   const differs = (path: string): boolean =>
     !isSameValue(readPath(attempt.scenario, path), readPath(start.scenario, path));
   const offered = listOfferedSettings(step, start.display).flatMap((set) => Object.keys(set));
-  const differing = [
-    ...presetPaths(start.display),
-    ...offered,
-    ...listControlPaths(step, start.display),
-  ].filter(differs);
+  const differing = [...offered, ...listControlPaths(step, start.display)].filter(differs);
   // The step's run may change a parameter midway. Removing that command is a change too, even if the parameter's
   // initial value stays the same.
   const overridden = start.commands

@@ -4,14 +4,20 @@ import { predatesRetryRule, withRetryRule } from '../../../document/links/migrat
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import { sortedJson } from '../../../document/links/sortedJson.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
-import { editorLink, encodeLessonFile, PACKED_PREFIX, packLesson } from '../../../teaching/lessons/links.ts';
+import {
+  editorLink,
+  encodeLessonFile,
+  lessonToJson,
+  PACKED_PREFIX,
+  packLesson,
+} from '../../../teaching/lessons/links.ts';
 import { isObject } from '../../../engine/contract/values.ts';
 import { isEditingLessonStore } from '../../common/store/handover.ts';
 import { showNotice } from '../../common/store/notices.ts';
 import { openCollection } from '../../common/store/work/collection.ts';
 import { findItem, newWorkId, writeItem } from '../../common/store/work/items.ts';
 import { callEditor } from '../../playground/store/editorClient.ts';
-import { upgradeDraft } from './former/upgrade.ts';
+import { upgradeDraft, withRowsRead } from './former/upgrade.ts';
 import { type Draft, isSameVersion, listGradedVersions, withHandedOut } from './handedOut.ts';
 import { hashWording, withFrozenIds } from './identity.ts';
 
@@ -37,7 +43,7 @@ export function readDraft(id: string, { handedOut = [], sameQuestions = [], ...l
     sameQuestions,
     ...(lesson.id === undefined && upgradeDraft(id, lesson)),
   };
-  return { ...draft, lesson: namingRetryRule(draft.lesson, 'fresh') };
+  return { ...draft, lesson: withRowsRead(namingRetryRule(draft.lesson, 'fresh')) };
 }
 
 const isComplete = (lesson: Lesson): Promise<boolean> =>
@@ -198,10 +204,10 @@ const versionsOf = ({ lesson, handedOut }: Draft): Lesson[] => [lesson, ...hande
  */
 export function keepLesson(lesson: Lesson, fileName: string, written: object = lesson): string {
   const original = withFrozenIds(lesson);
-  const contents = [original, written].map(contentOf);
+  const contents = [lessonToJson(original), written].map(contentOf);
   const siblings = listDrafts().filter(([, draft]) => draft.lesson.id === original.id);
   const known = siblings.find(([, draft]) =>
-    versionsOf(draft).some((one) => contents.includes(contentOf(one))),
+    versionsOf(draft).some((one) => contents.includes(contentOf(lessonToJson(one)))),
   );
   if (known) return known[0];
   const id = newWorkId();
@@ -220,11 +226,13 @@ export function draftForEditing(address: string, lesson: Lesson): string {
   const isShared = address.startsWith(PACKED_PREFIX);
   const drafts = listDrafts().map(([id, draft]) => ({ ...draft, id }));
   const siblings = isShared ? drafts.filter((draft) => draft.lesson.id === original.id) : [];
-  const isSame = (version: Lesson): boolean => contentOf(version) === contentOf(original);
+  const isSame = (version: Lesson): boolean =>
+    contentOf(lessonToJson(version)) === contentOf(lessonToJson(original));
   // A file that was changed by hand still has its draft's revision, and gets a draft of its own.
   const own =
-    siblings.find((draft) => packLesson(draft.lesson) === address || draft.handedOut.some(isSame)) ??
-    siblings.find((draft) => (draft.lesson.revision ?? 0) > (lesson.revision ?? Infinity));
+    siblings.find(
+      (draft) => versionsOf(draft).some((one) => packLesson(one) === address) || draft.handedOut.some(isSame),
+    ) ?? siblings.find((draft) => (draft.lesson.revision ?? 0) > (lesson.revision ?? Infinity));
   if (own) return own.id;
   const untouched = drafts.find((draft) => isSame(draft.lesson));
   if (untouched) return untouched.id;

@@ -2,6 +2,7 @@
 import { sort } from 'd3';
 import { MODEL_REVISION } from '../../../document/links/savedFile.ts';
 import type { Lesson, Prediction, Step } from '../../../teaching/lessons/lesson.ts';
+import { withRowsRead } from './former/upgrade.ts';
 import { hashWording, identifyLesson } from './identity.ts';
 import { findAnswer } from './options.ts';
 
@@ -60,5 +61,5 @@ export function listGradedVersions(draft: Draft): Lesson[] {
     ...step,
     prediction: findUnsettledQuestion(draft, step) ?? step.prediction,
   }));
-  return [{ ...draft.lesson, steps }, ...draft.handedOut];
+  return [{ ...draft.lesson, steps }, ...draft.handedOut.map(withRowsRead)];
 }

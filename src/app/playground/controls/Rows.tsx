@@ -1,16 +1,21 @@
-/** The rows of buttons that a document declares. */
+/** The rows that a document declares. */
 import { type ReactNode, useEffect, useId } from 'react';
 import type { Row, RowOption } from '../../../content/schema/display.ts';
 import { buildsDesign } from '../../../content/schema/rows.ts';
+import { PRESETS } from '../../../content/schema/rows.ts';
 import { findOption } from '../../../document/rows.ts';
+import { Select } from '../../common/controls/Select.tsx';
 import { showError } from '../../common/store/errors.ts';
 import { useController, useStateWithoutDrag } from '../context.ts';
 import { chooseOption } from '../store/rowOptions.ts';
 import { currentSettings } from '../store/state.ts';
 import { LimitSwitch } from './Switches.tsx';
 import { anchorOfRow } from './TryContent.tsx';
+import './presetMenu.css';
 
-interface ButtonRowProps<Option> {
+const CUSTOM = { value: -1, label: 'Custom' };
+
+interface RowProps<Option> {
   path: string;
   label: string;
   options: readonly Option[];
@@ -27,7 +32,7 @@ export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { i
   chosen,
   onChoose,
   children,
-}: ButtonRowProps<Option>): ReactNode {
+}: RowProps<Option>): ReactNode {
   const labelId = useId();
   return (
     <div className="button-row" data-path={path}>
@@ -54,6 +59,20 @@ export function ButtonRow<Option extends Pick<RowOption, 'label' | 'help'> & { i
   );
 }
 
+function MenuRow({ path, label, options, chosen, onChoose }: RowProps<RowOption>): ReactNode {
+  const entries = options.map((option, value) => ({ label: option.label, value }));
+  return (
+    <label className="preset-menu" data-path={path}>
+      <span>{label}</span>
+      <Select
+        value={chosen ? options.indexOf(chosen) : CUSTOM.value}
+        options={chosen ? entries : [...entries, CUSTOM]}
+        onChange={(index) => index !== CUSTOM.value && onChoose(options[index]).catch(showError)}
+      />
+    </label>
+  );
+}
+
 export function RowControl({ row }: { row: Row }): ReactNode {
   const controller = useController();
   const state = useStateWithoutDrag();
@@ -69,8 +88,9 @@ export function RowControl({ row }: { row: Row }): ReactNode {
     return () => outdated.abort();
     // oxlint-disable-next-line react/exhaustive-effect-dependencies -- other settings or commands need other runs
   }, [controller, row, isReady, scenario, commands]);
+  const Control = row.id === PRESETS ? MenuRow : ButtonRow<RowOption>;
   return (
-    <ButtonRow
+    <Control
       path={row.id}
       label={row.label}
       options={row.options}
@@ -78,6 +98,6 @@ export function RowControl({ row }: { row: Row }): ReactNode {
       onChoose={(option) => chooseOption(controller, row, option)}
     >
       {row.limit && <LimitSwitch limit={row.limit} />}
-    </ButtonRow>
+    </Control>
   );
 }

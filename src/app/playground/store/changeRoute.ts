@@ -1,5 +1,5 @@
 /** Decides how new parameter values reach the screen: through the running simulation, or through a new run. */
-import { presetPaths } from '../../../content/schema/presets.ts';
+import { presetPaths } from '../../../content/schema/rows.ts';
 import { allFollowLive } from '../../../document/linkedRuns.ts';
 import { originalOf } from '../../../document/links/exampleLink.ts';
 import { findParameter } from '../../../document/parameters.ts';

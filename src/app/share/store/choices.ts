@@ -13,8 +13,7 @@ import {
 import { controlsOf } from '../../../document/presentation.ts';
 import { switchesOf, switchPaths } from '../../../document/switches.ts';
 import { nameModule, withGivenName } from '../../../document/settingNames.ts';
-import { PRESETS } from '../../../content/schema/presets.ts';
-import { setsOneParameter } from '../../../content/schema/rows.ts';
+import { PRESETS, setsOneParameter } from '../../../content/schema/rows.ts';
 
 export interface ControlChoice {
   id: string;
@@ -45,7 +44,6 @@ export function stageChoices({ playground, question = '' }: Stage, catalog: Cata
     switchesOf(display).find(({ path }) => path === parameter.path)?.label ??
     withGivenName(display, parameter).param.label;
   const controls = [
-    ...(display?.presets ? [{ id: PRESETS, label: display.presets.label, group: 'Scenario' }] : []),
     { id: 'agents', label: nameOf(agentsParameter(catalog, playground.scenario)), group: 'Scenario' },
     ...(display?.rows ?? [])
       .filter((row) => !setsOneParameter(row))

@@ -6,7 +6,7 @@ import { isObject } from '../../../engine/contract/values.ts';
 import type { PlaygroundDocument } from '../../../content/schema/document.ts';
 import { originalOf, versionOf } from '../exampleLink.ts';
 import { type ExampleVersion, exampleVersions } from '../exampleVersions.ts';
-import { presetPaths } from '../../../content/schema/presets.ts';
+import { presetPaths } from '../../../content/schema/rows.ts';
 import { readRows } from '../storedRows.ts';
 
 /** Each value in an object as "path=value", such as "topology.id=ring". */
@@ -35,7 +35,7 @@ function guessOrigin(
   const factsOf = (one: PlaygroundDocument): Set<string> =>
     new Set([
       ...factsByRun(one, ignored).flat(),
-      ...listFacts({ view: one.view, display: document.display && readRows(one.display) }, ''),
+      ...listFacts({ view: one.view, display: document.display && one.display && readRows(one.display) }, ''),
     ]);
   const own = factsOf(document);
   function distanceTo(version: PlaygroundDocument): number {
@@ -67,6 +67,6 @@ export function withFormerExample(document: PlaygroundDocument, version?: string
   const runsOf = (one: PlaygroundDocument): string => JSON.stringify(factsByRun(one, ignored));
   if (!origin || runsOf(origin.document) === runsOf(present)) return document;
   const { question, description } = origin;
-  const display = document.display ?? readRows(origin.document.display);
+  const display = document.display ?? readRows(origin.document.display ?? {});
   return { ...document, display: { ...display, formerExample: { question, description } } };
 }

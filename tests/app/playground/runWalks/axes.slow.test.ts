@@ -1,5 +1,6 @@
 /** Seeded walks through keeping, changing, choosing modules and axes, clicking cells and Undo, on every example with a curve. */
 import { assert, expect, it, onTestFinished } from 'vitest';
+import { findRow, PRESETS } from '../../../../src/content/schema/rows.ts';
 import { inSentence } from '../../../../src/analysis/studies/sweep/format.ts';
 import type { Study } from '../../../../src/analysis/studies/study.ts';
 import { chooseModule } from '../../../../src/app/playground/controls/store/choosing.ts';
@@ -185,7 +186,10 @@ function checkRunNames(walk: Walk): void {
       scenarioDifferences(catalog, settings, other.settings),
     );
     const stated = differences.map((one) => nameSetting(catalog, document.display, settings, one));
-    const truths = [...stated, ...(document.display?.presets?.options.map((one) => one.label) ?? [])];
+    const truths = [
+      ...stated,
+      ...(findRow(document.display, PRESETS)?.options.map((one) => one.label) ?? []),
+    ];
     const words = truths.flatMap((truth) => `${truth} ${inSentence(truth)}`.split(/,? /));
     const said = names[position].label.replace(/ \+ \d+ more$/, '').split(/,?…? /);
     expect(words, label).toEqual(expect.arrayContaining(said));

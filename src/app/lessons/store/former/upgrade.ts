@@ -21,6 +21,7 @@ import {
   type Version,
   withFrozenIds,
 } from '../identity.ts';
+import { readRows } from '../../../../document/links/storedRows.ts';
 import type { Progress, StepWork } from '../progress.ts';
 import type { StudentResult } from '../resultFile.ts';
 
@@ -35,6 +36,16 @@ const withoutAdditions = (lesson: object): object =>
       return key === 'display' && isObject(value) ? undefined : value;
     }),
   );
+
+/** A draft's steps are previewed and graded without being loaded, so their rows may still have a stored form. */
+export const withRowsRead = (lesson: Lesson): Lesson => ({
+  ...lesson,
+  steps: lesson.steps.map((step) =>
+    step.playground?.display
+      ? { ...step, playground: { ...step.playground, display: readRows(step.playground.display) } }
+      : step,
+  ),
+});
 
 /** The key under which a lesson's progress was stored. `id` must be valid. */
 export function formerProgressKey(id: string): string {

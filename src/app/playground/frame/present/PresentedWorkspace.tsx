@@ -20,7 +20,7 @@ import { Select } from '../../../common/controls/Select.tsx';
 import { FittedText } from './FittedText.tsx';
 import { SlideLegend, SlideLegendScope } from './SlideLegend.tsx';
 import { useSource } from '../../source.ts';
-import { presetControls } from '../../../../content/schema/presets.ts';
+import { presetControls } from '../../../../content/schema/rows.ts';
 import { HostContext, useHost, without } from '../../host.ts';
 
 const loadCode = async () => (await import('../../code/CodeView.tsx')).CodeView;
