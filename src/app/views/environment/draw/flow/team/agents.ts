@@ -25,6 +25,7 @@ const ACTIVITIES: Record<TeamMember['activity'], string> = {
 const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.74, 0.93, 0.13];
 /** A smaller agent has no room for the task or report that it holds. */
 const MIN_DETAILED_RADIUS = 9;
+const MIN_BOLD_RADIUS = 11;
 /** In a smaller ring, further labels would cover the agents. */
 const MIN_ROOMY_RADIUS = 55;
 /** A smaller share of wrong notes leaves too little orange in the arcs to need a name. */
@@ -47,7 +48,8 @@ export function averageLearnt({ members }: Team): Learnt {
 }
 
 function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, wrong }: Learnt): void {
-  const [orbit, width] = [ARC_RADIUS * radius, Math.max(1, ARC_WIDTH * radius)];
+  // A browser draws a line of one pixel several times faster than a slightly wider one.
+  const [orbit, width] = [ARC_RADIUS * radius, radius < MIN_BOLD_RADIUS ? 1 : ARC_WIDTH * radius];
   const parts = [
     { stroke: colours.soft, from: 0, to: right },
     { stroke: colours.orange, from: right, to: right + wrong },
@@ -82,13 +84,14 @@ export function drawAgents(stage: Stage): HitArea[] {
     const { x, y, radius } = seat;
     const { notebook, kinds, isStrong, activity } = member;
     const isLead = agent === seating.after.lead;
-    // This hides the links and tasks that pass behind it.
-    surface.path({ fill: colours.paper }, (path) => circle(path, x, y, radius));
     if (!alive[agent])
-      surface.path({ stroke: colours.soft, width: Math.max(1, 0.11 * radius) }, (path) => {
-        circle(path, x, y, 0.85 * radius);
-        cross(path, x, y, 0.36 * radius);
-      });
+      surface.path(
+        { fill: colours.paper, stroke: colours.soft, width: Math.max(1, 0.11 * radius) },
+        (path) => {
+          circle(path, x, y, 0.85 * radius);
+          cross(path, x, y, 0.36 * radius);
+        },
+      );
     else if (byzantine[agent])
       surface.path({ fill: colours.orange }, (path) =>
         symbol(path, 'triangle', x, y + 0.15 * radius, 0.85 * radius),
