@@ -1,4 +1,4 @@
-/** Design a team: the time to open it from Build, and from a click on each row to the final curve and headline. */
+/** Design a team: the time to open it from Build, and from a click on each row to its picture and its final headline. */
 import { describeLatencies, newPage, printRow, withBrowser } from '../../browser/harness.mjs';
 
 const VISITS = 3;
@@ -18,20 +18,32 @@ async function timeClick(control) {
     const curve = document.querySelector('.small-curve[aria-busy=false] [role=img]')?.ariaLabel;
     return headline && curve ? headline + curve : undefined;
   };
+  // No label names the way of learning, so the run on screen is read from the Playground's controller.
+  let fiber = Object.entries(control).find(([key]) => key.startsWith('__reactFiber'))?.[1];
+  while (fiber && !fiber.memoizedProps?.value?.ready) fiber = fiber.return;
+  const controller = fiber?.memoizedProps.value;
+  const outgoing = controller?.state.session;
+  const isPictured = () =>
+    controller.state.session !== outgoing &&
+    controller.state.session.data.currentTime >= controller.clock.time;
   const before = read();
   const start = performance.now();
   control.click();
+  let frames = 0;
+  if (controller)
+    do await new Promise(requestAnimationFrame);
+    while (++frames < 600 && !isPictured());
   while ([before, undefined].includes(read())) {
     if (performance.now() - start > 60_000) throw new Error('The headline did not follow the click.');
     await new Promise(requestAnimationFrame);
   }
   await new Promise((resolve) => setTimeout(resolve));
-  return performance.now() - start;
+  return { ms: performance.now() - start, frames };
 }
 
 await withBrowser(async (bench) => {
   const names = ['opening Design a team', ...CLICKS.map(([row]) => `a click on ${row}`)];
-  /** @type {number[][]} */
+  /** @type {{ ms: number, frames: number }[][]} */
   const latencies = names.map(() => []);
   for (let visit = 0; visit < VISITS; visit++) {
     const page = await newPage(bench);
@@ -49,7 +61,9 @@ await withBrowser(async (bench) => {
   for (const [i, name] of names.entries())
     printRow(
       `Page: ${name}, to the final curve and headline`,
-      describeLatencies(latencies[i].toSorted((a, b) => a - b)),
+      describeLatencies(latencies[i].map(({ ms }) => ms).toSorted((a, b) => a - b)),
       'median ≤ 1,000 ms',
     );
+  const frames = latencies.slice(1).map((visits) => visits.map((visit) => visit.frames).join(', '));
+  printRow('Page: frames from a click on each row to its picture, by visit', frames.join('; '), '1');
 });
