@@ -1,6 +1,14 @@
 /** Which arrows of a chart end a run, and where its loops are bounded. */
 import { expect, it } from 'vitest';
-import { importWorkflow, listPaths, nodesOf, outline, warningsOf } from './flowchartHelpers.ts';
+import {
+  importWorkflow,
+  listPaths,
+  measure,
+  nodesOf,
+  outline,
+  warningsOf,
+  withRates,
+} from './flowchartHelpers.ts';
 
 const chart = (...lines: string[]): string => ['flowchart TD', ...lines].join('\n');
 
@@ -99,4 +107,34 @@ it('says once that queues are not modelled, but not of a workflow in JSON', () =
   const text = chart('Plan --> Write --> Review');
   expect(warningsOf(text).match(/queues at its steps are not modelled/g)).toHaveLength(1);
   expect(warningsOf(JSON.stringify(importWorkflow(text)))).toBe('');
+});
+
+it.each([
+  ['at the default limit', ['fail: plan', 'fail: facts', 'fail: style'], 87.5],
+  ['without words for a verdict', ['plan', 'facts', 'style'], 87.5],
+  ['that state one limit', ['fail, max 4 attempts', 'fail, max 4 attempts', 'fail, max 4 attempts'], 93.75],
+])('gives a critic’s three arrows back one counter: %s', (_, labels, success) => {
+  const text = chart(
+    'Start --> Planner --> Researcher --> Writer --> Critic',
+    'Critic -->|pass| End',
+    ...['Planner', 'Researcher', 'Writer'].map((name, i) => `Critic -->|${labels[i]}| ${name}`),
+  );
+  const rates = { Writer: 0.5, Critic: { catches: 1, falseRejections: 0 } };
+  // The standard error is at most 0.7 points.
+  expect(Math.abs(measure(withRates(importWorkflow(text), rates)).success - success)).toBeLessThan(2);
+});
+
+it('gives arrows back with different limits a counter each', () => {
+  const { Critic } = nodesOf(
+    chart(
+      'Start --> Planner --> Writer --> Critic -->|pass| End',
+      'Critic -->|reject, max 1 retry| Planner',
+      'Critic -->|revise, max 3 retries| Writer',
+    ),
+  );
+  const loops = Critic.next?.filter(({ atMost }) => atMost);
+  expect(loops?.map(({ atMost, sharesTries }) => [atMost, sharesTries])).toEqual([
+    [1, undefined],
+    [3, undefined],
+  ]);
 });

@@ -55,6 +55,8 @@ export interface Branch {
   atMost?: number;
   /** `atMost` counts afresh in each round of a loop around this one, and not for the whole run. */
   afresh?: boolean;
+  /** The branches of a node that have this field share one counter, against which each holds its `atMost`. */
+  sharesTries?: boolean;
   /** Only approved work takes it. Beside a branch for rejections, the same holds without this field. */
   ifApproved?: boolean;
   /** Only rejected work takes it. */

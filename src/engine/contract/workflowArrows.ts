@@ -9,7 +9,7 @@ export const conditions = ['always', 'approved', 'rejected', 'usedUp'] as const;
 export type Condition = (typeof conditions)[number];
 
 /** One target of a branch. */
-export interface Arrow extends Pick<Branch, 'atMost' | 'afresh' | 'label' | 'ends'> {
+export interface Arrow extends Pick<Branch, 'atMost' | 'afresh' | 'sharesTries' | 'label' | 'ends'> {
   source: string;
   target: string;
   /** The index in the source's `next`. Of an arrow that is part of every branch, the first. */
@@ -86,10 +86,21 @@ export function listArrows({ nodes }: Workflow): Arrow[] {
         const isShared = next.every(({ to }) => to.includes(target)) && next.some(({ to }) => to.length > 1);
         if (isShared && next.length > 1)
           return branch === 0 ? [{ source, target, branch, when: 'always', label }] : [];
-        const { atMost, afresh, ends = target === END ? 'done' : undefined } = one;
+        const { atMost, afresh, sharesTries, ends = target === END ? 'done' : undefined } = one;
         const chance = chances[branch] < 1 ? chances[branch] : undefined;
         return [
-          { source, target, branch, when: conditionOf(node, one), chance, atMost, afresh, label, ends },
+          {
+            source,
+            target,
+            branch,
+            when: conditionOf(node, one),
+            chance,
+            atMost,
+            afresh,
+            sharesTries,
+            label,
+            ends,
+          },
         ];
       }),
     );

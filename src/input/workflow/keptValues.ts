@@ -109,8 +109,8 @@ function hasChosenArrows(before: WorkflowNode, fresh: WorkflowNode, label: strin
 function keepConditions(node: WorkflowNode, before: WorkflowNode, label: string): WorkflowNode {
   if (describeArrows(node) !== describeArrows(before) || !hasChosenArrows(before, node, label)) return node;
   const next = before.next?.map((branch): Branch => {
-    const { atMost, afresh, ends } = findTwin(node, branch) ?? branch;
-    return branch.added ? branch : { ...branch, atMost, afresh, ends };
+    const { atMost, afresh, sharesTries, ends } = findTwin(node, branch) ?? branch;
+    return branch.added ? branch : { ...branch, atMost, afresh, sharesTries, ends };
   });
   return settle({ ...node, next }, 'when', 'rejection');
 }
@@ -146,6 +146,7 @@ function keepBranches(node: WorkflowNode, before: WorkflowNode): WorkflowNode {
         branch.atMost !== undefined && {
           atMost: earlier[index]?.atMost,
           afresh: earlier[index]?.afresh ?? branch.afresh,
+          sharesTries: earlier[index]?.sharesTries ?? branch.sharesTries,
         }),
       ...(keepsChances && { p: earlier[index]?.p }),
     }),

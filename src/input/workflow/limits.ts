@@ -13,6 +13,9 @@ type Nodes = Workflow['nodes'];
 /** Inner loops count afresh only if the workflow can then still be this wide. */
 const USEFUL_WIDTH = 32;
 
+/** A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit. */
+const isLoop = ({ atMost, p }: Branch): boolean => atMost !== undefined && p !== 1;
+
 /** The limit on a branch itself, on its node or an arrow for used-up tries, further round its loop, or in a subgraph's title. */
 function findLimit(
   { nodes, links }: ClassifiedChart,
@@ -43,6 +46,19 @@ function findLimit(
   return read(near, 'near') ?? read(far, 'far');
 }
 
+/**
+ * A check counts its tries once, whichever of its arrows back a rejection takes. So does any decision with a way out for
+ * the last try. Only different limits show that the arrows have a counter each.
+ */
+function shareTries(next: readonly Branch[]): readonly Branch[] {
+  const hasWayOut = next.some(({ ifUsedUp }) => ifUsedUp);
+  const retries = next.filter(
+    (branch) => isLoop(branch) && (branch.ifRejected ?? (hasWayOut && !branch.ifApproved)),
+  );
+  if (retries.length < 2 || retries.some(({ atMost }) => atMost !== retries[0].atMost)) return next;
+  return next.map((branch) => (retries.includes(branch) ? { ...branch, sharesTries: true } : branch));
+}
+
 export function limitLoops(chart: ClassifiedChart, nodes: Nodes): Nodes {
   // A program counts its tries where it rejects, where it has a way out for the last, or where a label says so.
   const counted = Object.entries(nodes).flatMap(([name, { next = [] }]) =>
@@ -61,18 +77,18 @@ export function limitLoops(chart: ClassifiedChart, nodes: Nodes): Nodes {
     ),
     (node, name) => {
       const { next = [], assumed } = node;
-      // A branch with p = 1 calls subroutines exactly once, and is no loop that a label could limit.
-      const isLoop = ({ atMost, p }: Branch): boolean => atMost !== undefined && p !== 1;
       // Only a limit on the branch itself is sure to be its own.
       const isSettled = next
         .filter(isLoop)
         .every(({ label = '' }) => readRepeats(label, 'near') !== undefined);
       return {
         ...node,
-        next: next.map((branch) =>
-          isLoop(branch)
-            ? { ...branch, atMost: findLimit(chart, name, branch, next) ?? branch.atMost }
-            : branch,
+        next: shareTries(
+          next.map((branch) =>
+            isLoop(branch)
+              ? { ...branch, atMost: findLimit(chart, name, branch, next) ?? branch.atMost }
+              : branch,
+          ),
         ),
         assumed: isSettled ? assumed?.filter((field) => field !== 'loop') : assumed,
       };

@@ -21,7 +21,7 @@ import {
 import { findCalls } from './calls.ts';
 import { type Link, plainLink } from './diagram.ts';
 import type { ChartNode } from './flowchart.ts';
-import { goesBack } from './shape.ts';
+import { goesBack, reachableAlong } from './shape.ts';
 import { goRoundOnce } from './wiring.ts';
 import {
   comparesValue,
@@ -59,6 +59,16 @@ interface Arrows {
   sideEffects: Link[];
 }
 
+/** Whether arrows lead back to successive steps. Work is then sent to one of them, and passes the later ones anyway. */
+function returnToSuccessiveSteps(chart: ClassifiedChart, links: readonly Link[]): boolean {
+  if (links.length < 2 || !links.every((link) => goesBack(chart.links, link))) return false;
+  const others = chart.links.filter(({ source }) => source !== links[0].source);
+  return links.some(({ target: first }) => {
+    const later = reachableAlong(others, [first]);
+    return links.every(({ target }) => later.has(target));
+  });
+}
+
 /**
  * Arrows with the same label are taken together, if another label is the alternative. So are those without a label,
  * if their paths are merged.
@@ -72,7 +82,10 @@ function groupAlternatives(chart: ClassifiedChart, links: readonly Link[]): Link
   // Any other link without a label is its own key, and so forms a group by itself.
   const byLabel = group(links, (link) => link.label || (isFork ? '' : link));
   const hasSeveralLabels = [...byLabel.keys()].filter((key) => typeof key === 'string').length > 1;
-  return hasSeveralLabels ? [...byLabel.values()] : links.map((link) => [link]);
+  if (!hasSeveralLabels) return links.map((link) => [link]);
+  return [...byLabel.values()].flatMap((alike) =>
+    returnToSuccessiveSteps(chart, alike) ? alike.map((link) => [link]) : [alike],
+  );
 }
 
 /** The probabilities that the labels state, or NaN where one states none. */

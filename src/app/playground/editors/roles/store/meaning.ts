@@ -130,6 +130,10 @@ export const withEnding = (workflow: Workflow, arrow: Arrow, ends: Ending): Work
 export const withCounting = (workflow: Workflow, arrow: Arrow, afresh: boolean): Workflow =>
   withBranch(workflow, arrow, 'loop', { afresh });
 
+/** Sets whether a loop's tries count together with those of the node's other arrows that share theirs. */
+export const withSharing = (workflow: Workflow, arrow: Arrow, sharesTries: boolean): Workflow =>
+  withBranch(workflow, arrow, 'loop', { sharesTries });
+
 /** Sets what the results do that meet at a node. */
 export const withMeeting = (workflow: Workflow, name: string, meeting: Meeting): Workflow =>
   withNode(workflow, name, { ...settle(workflow.nodes[name], 'meeting', 'meeting'), meeting });

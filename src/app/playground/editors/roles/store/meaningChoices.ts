@@ -26,6 +26,7 @@ import {
   withoutArrow,
   withRejectionsIgnored,
   withRejectionTo,
+  withSharing,
 } from './meaning.ts';
 import { numberNamesake } from './nodeEdits.ts';
 
@@ -85,6 +86,17 @@ function countingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow
     apply: () => withCounting(workflow, arrow, afresh),
   }));
   return [{ label: `${nameArrow(arrow, arrows)} counts its tries for`, options }];
+}
+
+function sharingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow[]): ChoiceSpec[] {
+  const hasSibling = arrows.some(({ branch, atMost }) => branch !== arrow.branch && atMost !== undefined);
+  if (arrow.atMost === undefined || !hasSibling) return [];
+  const options = [false, true].map((sharesTries) => ({
+    label: sharesTries ? 'Shared with other arrows' : 'Its own',
+    isChosen: sharesTries === Boolean(arrow.sharesTries),
+    apply: () => withSharing(workflow, arrow, sharesTries),
+  }));
+  return [{ label: `${nameArrow(arrow, arrows)} has a counter that is`, options }];
 }
 
 function endingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow[]): ChoiceSpec[] {
@@ -148,7 +160,7 @@ function rejectionChoice(workflow: Workflow, name: string, arrows: readonly Arro
 export function listMeaningChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const arrows = listArrows(workflow).filter(({ source }) => source === name);
   const ofArrows = arrows.flatMap((arrow) =>
-    [conditionChoice, countingChoice, endingChoice]
+    [conditionChoice, countingChoice, sharingChoice, endingChoice]
       .flatMap((list) => list(workflow, arrow, arrows))
       .map((choice) => ({ ...choice, target: arrow.target })),
   );

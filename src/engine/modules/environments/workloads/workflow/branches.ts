@@ -16,7 +16,9 @@ export function weighBranches(
   taken: Readonly<BranchCounts>,
   isRejected = false,
 ): number[] {
-  const isOpen = (branch: PlannedBranch): boolean => (taken.get(branch) ?? 0) < branch.atMost;
+  const shared = branches.reduce((sum, one) => (one.sharesTries ? sum + (taken.get(one) ?? 0) : sum), 0);
+  const isOpen = (branch: PlannedBranch): boolean =>
+    (branch.sharesTries ? shared : (taken.get(branch) ?? 0)) < branch.atMost;
   const applies = ({ when }: PlannedBranch): boolean =>
     when !== 'usedUp' && (!isSteered || (when === 'rejected') === isRejected);
   const usedUpShare = branches.reduce((sum, one) => (applies(one) && !isOpen(one) ? sum + one.p : sum), 0);

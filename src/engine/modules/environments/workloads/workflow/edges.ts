@@ -17,7 +17,7 @@ const ENDING_WORDS: Record<Ending, string> = { done: '', failed: 'failed', aside
 
 /** Such as "if rejected, at most 2×", with what matters most first. It is empty for an arrow that is always taken. */
 function wordArrow(
-  { when, ends = 'done', chance, atMost, afresh, label }: Arrow,
+  { when, ends = 'done', chance, atMost, afresh, sharesTries, label }: Arrow,
   { assumed }: WorkflowNode,
   isPlainExit: boolean,
 ): string {
@@ -27,7 +27,9 @@ function wordArrow(
     ENDING_WORDS[ends],
     // The chart may state the chance itself.
     percent === label ? '' : percent,
-    atMost === undefined ? '' : `at most ${atMost}×${afresh ? ' a round' : ''}`,
+    atMost === undefined
+      ? ''
+      : `at most ${atMost}×${sharesTries ? ' in all' : ''}${afresh ? ' a round' : ''}`,
     percent && percent !== label && assumed?.includes('next') ? 'assumed' : '',
   ];
   return clauses.filter(Boolean).join(', ');

@@ -60,13 +60,15 @@ export function findOuterLoops(nodes: Nodes): Map<PlannedBranch, PlannedBranch[]
       .map((branch) => {
         const body = [source, ...reachFrom(nodes, branch.to)].filter((node) => ahead[node].has(source));
         const depth = Math.max(...body.map((node) => depths[node]));
-        return { branch, body: new Set(body), depth };
+        return { branch, source, body: new Set(body), depth };
       }),
   );
   return new Map(
     loops.map((inner) => {
       const outer = loops.filter(
-        ({ body, depth }) =>
+        ({ branch, source, body, depth }) =>
+          // Branches with one counter are one loop, however far back each of them leads.
+          !(source === inner.source && branch.sharesTries && inner.branch.sharesTries) &&
           [...body].some((node) => inner.body.has(node)) &&
           (depth - inner.depth || body.size - inner.body.size) > 0,
       );

@@ -82,6 +82,7 @@ function planBranches(
     p: chances[index],
     atMost: branch.atMost ?? Infinity,
     afresh: branch.afresh ?? false,
+    ...(branch.sharesTries && { sharesTries: true }),
     resets: [],
     redoes: false,
     ends: branch.ends ?? 'done',

@@ -12,6 +12,8 @@ export interface PlannedBranch {
   /** How often one run may take it. A branch is unbounded if this is Infinity. */
   atMost: number;
   afresh: boolean;
+  /** Present if it has one counter with the other such branches of its node. */
+  sharesTries?: true;
   /** The branches of inner loops whose counts start afresh when this one is taken. */
   resets: PlannedBranch[];
   /** For used-up tries: whether it hands the job to a node that makes it anew, and does not pass on what there is. */

@@ -108,6 +108,7 @@ const next = listOf(
       p: probability,
       atMost: integerIn(0, MAX_CALLS),
       afresh: oneOf(true, false),
+      sharesTries: oneOf(true, false),
       ifApproved: oneOf(true, false),
       ifRejected: oneOf(true, false),
       ifUsedUp: oneOf(true, false),
