@@ -21,7 +21,7 @@ const LENGTH = 'environment.steps';
 
 /** A step is one call, which adds 1,700 tokens to a context of 30,000. Messages count as repeated work. */
 const calls = {
-  budget: 1_000_000,
+  budget: 50_000_000,
   tries: 'once',
   tests: false,
   baseTokens: 500,
@@ -105,12 +105,12 @@ export const subagentCostExamples = defineExamples([
     question: 'When do subagents save money?',
     description: 'At every call, an LLM pays to reread its context. Subagents start afresh, but repeat work.',
     summary:
-      'Usually they do not. They save only on a long task, and only if they repeat little of each other’s work.',
+      'It depends on how long the task is, and on how much of it each one repeats. Compacting one agent’s context often saves more.',
     answer: { word: wordCost, why: explainCost, metrics: [REREADING, CALLS] },
     suggestion: 'lower Repeated work to 2%.',
     action: { set: { [REPEATED]: 0.02 } },
     caveat: {
-      text: 'Assumes equal quality, also after compacting. The default of 50% is fitted to one study, and the savings are calculated.',
+      text: 'Assumes equal quality at any context size, and after compacting. The default of 50% is fitted to one study, and the savings are calculated.',
       anchor: 'the-cost-of-subagents',
     },
     labels: { agents: 'Agents, including the lead', [LENGTH]: 'Calls per task' },
@@ -118,7 +118,7 @@ export const subagentCostExamples = defineExamples([
     sliderStops: {
       agents: [1, 2, 3, 4, 6, 9],
       [REPEATED]: [0.02, 0.05, 0.1, 0.16, 0.25, 0.5, 1],
-      [LENGTH]: [25, 50, 100, 200],
+      [LENGTH]: [25, 50, 100, 200, 500, 2000],
     },
     curveRanges: { [BILL]: [0, 40] },
     slidersReplayFrom: 0,

@@ -179,9 +179,12 @@ describe('subagent-cost', () => {
     ]);
   });
 
-  it('usually answers no', async () => {
+  it('has subagents save at some settings only, and compacting mostly save more there', async () => {
     const teams = (await listHeadlines('subagent-cost')).filter(({ at }) => at > 1);
-    expect(teams.filter((said) => ratio(said) < 1).length).toBeLessThan(teams.length / 2);
+    const saving = teams.filter((said) => ratio(said) < 1);
+    expect(saving.length).toBeGreaterThan(0);
+    expect(saving.length).toBeLessThan(teams.length);
+    expect(saving.filter(({ mean }) => mean(2) < mean(0)).length).toBeGreaterThan(saving.length / 2);
   });
 });
 

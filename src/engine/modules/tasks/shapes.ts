@@ -1,7 +1,7 @@
 /** Generators of task dependency graphs. */
 import type { Chance } from '../../contract/chance.ts';
 
-/** The most steps in a generated task. */
+/** The most steps in a task whose size follows the team's, or is searched for. */
 export const MAX_STEPS = 200;
 
 /** Each step's dependencies. Step i depends only on earlier steps, so there are no cycles. */

@@ -38,7 +38,8 @@ describe.each(stops[LENGTH])('subagent-cost with a task of %d calls', (calls) =>
   it('bills one agent by the formula, with and without compacting', () => {
     const [plain, compacting] = [1, 2].map((run) => runCard({ [LENGTH]: calls }, run)['architecture.bill']);
     expect(plain).toBeCloseTo(priceCalls(calls), 9);
-    expect(compacting).toBeCloseTo(calls > 100 ? priceCalls(100) + priceCalls(calls - 95) : plain, 9);
+    const later = range(100, calls, 100).map((done) => priceCalls(5 + Math.min(100, calls - done)));
+    expect(compacting).toBeCloseTo(priceCalls(Math.min(100, calls)) + sum(later), 9);
   });
 });
 
@@ -74,6 +75,18 @@ it.each([
   atOnce(session.seek(time));
   const { landmarks = [] } = readScenes(session.world, 0)[0] as PlotScene;
   expect(landmarks[0].text).toBe(`This task: ${formatMoney(dollars)}`);
+});
+
+it.each([
+  [100.5, []],
+  // Call m reads 30,000 + 1,700 × (m − 1) tokens.
+  [101.5, ['Passes a 200k window at call 102']],
+  [210, ['Passes a 200k window at call 102']],
+])('subagent-cost marks at second %d where one agent has passed its window', (time, texts) => {
+  const session = openSession(scenarioOf('subagent-cost', {}, 1));
+  atOnce(session.seek(time));
+  const { landmarks = [] } = readScenes(session.world, 0)[0] as PlotScene;
+  expect(landmarks.filter(({ at }) => at[1] === 200_000).map(({ text }) => text)).toEqual(texts);
 });
 
 it('subagent-cost stops drawing the calls of a subagent that crashes', () => {

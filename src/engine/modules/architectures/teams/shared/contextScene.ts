@@ -2,7 +2,7 @@
  * Each agent's context as a row of bars, whose area is the tokens that it reads. The axes are in calls and tokens. The
  * previous task stays in sight, faintly, while the present one is drawn over it.
  */
-import { formatMoney } from '../../../../contract/format.ts';
+import { formatMoney, formatNumber } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotFlow, PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { counted } from '../../../../contract/wording.ts';
@@ -13,12 +13,15 @@ import type { TaskRun } from './state.ts';
 import type { Calls } from './trail.ts';
 
 const CALLS_PER_BAR = 5;
+/** A common context window. It is only marked, and limits no agent. */
+const WINDOW_TOKENS = 200_000;
 const REREAD: SceneStyle = { label: 'Reread', colour: 'blue', pale: true };
 const NEW: SceneStyle = { label: 'New', colour: 'blue' };
 const EXTRA_REREAD: SceneStyle = { label: 'Extra calls', colour: 'ochre', pale: true };
 const EXTRA_NEW: SceneStyle = { label: '', colour: 'ochre' };
 const WORKER: SceneStyle = { label: '', colour: 'blue' };
 const LEAD: SceneStyle = { label: '', colour: 'ink' };
+const WINDOW: SceneStyle = { label: '', colour: 'ink' };
 const LINK: SceneStyle = { label: '', colour: 'grey' };
 
 /** More extra calls than this many bars hold get wider bars. */
@@ -150,6 +153,38 @@ function describeCalls(calls: readonly Calls[]): Pick<Landmark, 'text' | 'colour
     : { text: `Context, every ${CALLS_PER_BAR} calls` };
 }
 
+/** The first of an agent's calls that reads more than the window holds, counted from 1. */
+function findOverflow(calls: readonly Calls[], agent: number, time: number): number | undefined {
+  let before = 0;
+  for (const one of calls) {
+    if (one.agent !== agent) continue;
+    const made = countMade(one, time);
+    for (let turn = 0; turn < made; turn++)
+      if (readTurn(one, turn).input > WINDOW_TOKENS) return Math.floor(before + turn) + 1;
+    before += made;
+  }
+  return undefined;
+}
+
+/** A dashed line at the window's height, once some context has passed it, with the first call that did. */
+function drawWindow(
+  [previous, present]: readonly (readonly Calls[])[],
+  lanes: readonly Lane[],
+  [left, right]: readonly number[],
+  now: number,
+): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
+  const calls = lanes.flatMap(
+    ({ agent }) => findOverflow(previous, agent, Infinity) ?? findOverflow(present, agent, now) ?? [],
+  );
+  if (calls.length === 0) return { lines: [], landmarks: [] };
+  const positions = [left, right].map((x): PlotPosition => [x, WINDOW_TOKENS]);
+  const text = `Passes a ${formatNumber(WINDOW_TOKENS / 1000)}k window at call ${Math.min(...calls)}`;
+  return {
+    lines: [{ positions, style: WINDOW, look: 'dashed' }],
+    landmarks: [{ at: positions[0], text, anchor: 'start' }],
+  };
+}
+
 /** The agents stand on the `floor`: each worker under its bars, and any lead at the `left` edge. */
 function drawTeam(
   run: TaskRun | null,
@@ -196,6 +231,7 @@ export function contextScene(
   const [left, right] = [-LEAD_ROOM * calls, (1 + AGENT_GAP) * calls];
   const [floor, ceiling] = [FLOOR * peak, CEILING * peak];
   const team = drawTeam(run, previous, lanes, [left, floor], nameAgent);
+  const limit = drawWindow([previous, present], lanes, [left, right], now);
   // The first calls count as made at once, and their price would tip off a guess at the start.
   const bill = formatMoney(now > 0 ? priceCalls(present, common, now) : 0);
   return {
@@ -206,10 +242,11 @@ export function contextScene(
     x: { range: [left, right], isShared: true },
     y: { range: [floor, ceiling], isShared: true },
     ...team,
-    lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...team.lines],
+    lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...limit.lines, ...team.lines],
     landmarks: [
       { at: [left, ceiling], text: `This task: ${bill}`, colour: 'blue', anchor: 'start' },
       { at: [right, ceiling], ...describeCalls([...present, ...previous]), anchor: 'end' },
+      ...limit.landmarks,
       ...team.landmarks,
     ],
     data: tabulate(lanes, nameAgent),

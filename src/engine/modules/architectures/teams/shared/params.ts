@@ -28,7 +28,7 @@ export const teamParams = {
     help: 'Maximum tokens per task, in thousands.',
     default: 30,
     min: 1,
-    max: 5_000_000,
+    max: 50_000_000,
     scale: 'log',
     unit: 'k tokens',
     live: true,
