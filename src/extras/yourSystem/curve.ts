@@ -107,8 +107,12 @@ export async function measureLine(gauge: Gauge, system: System, end: number, ben
   sizes.sort((a, b) => a - b);
   const stale = await Promise.all(sizes.map((agents) => growsStale(gauge, { ...system, agents })));
   if (stale.includes(true)) sizes.length = stale.indexOf(true);
+  const gaugeAt = (agents: number): Gauge => (agents === system.agents ? gauge : gauge.rough(system.process));
   async function trace(read: typeof readCurvePoint, fill: typeof fillBatchLine): Promise<Line> {
-    const line = toLine(sizes, await Promise.all(sizes.map((agents) => read(gauge, { ...system, agents }))));
+    const line = toLine(
+      sizes,
+      await Promise.all(sizes.map((agents) => read(gaugeAt(agents), { ...system, agents }))),
+    );
     return isBatch && sizes.length > 1 ? fill(line, sizes[sizes.length - 1]) : line;
   }
   const [line, cost] = await Promise.all([

@@ -42,7 +42,7 @@ const USUAL_PASSES = 30_000;
 const MAX_PASSES = 300_000;
 /** A batch is repeated until about this many tasks have been simulated. */
 const BATCH_TASKS = 3000;
-/** A batch ends with its slowest tasks, so log-normal times need this many times the runs. */
+/** A batch ends with its slowest tasks, so a figure that is quoted needs this many times the runs if times are log-normal. */
 const LONG_TAIL_FACTOR = 3;
 /** Exponential times, rework and skipped steps make a small batch vary far more than ranges do. */
 const BATCH_SEEDS = { even: { min: 2, max: 120 }, uneven: { min: 2, max: 600 } };
@@ -97,13 +97,15 @@ function longRunStudy({ process: given, agents }: System, measure: string[], tas
   };
 }
 
+const hasLongTail = ({ tasks, steps }: Process): boolean => tasks > 0 && steps.some(isLogNormal);
+
 /** The study of a batch's time, or else of the output. */
-function outputStudy({ process, agents }: System): Study {
+function outputStudy({ process, agents }: System, isRough = false): Study {
   if (process.tasks > 0) {
     const isEven = process.steps.every(
       (step) => !isExponential(step) && !isLogNormal(step) && step.back === 0 && step.share === 1,
     );
-    const tasks = BATCH_TASKS * (process.steps.some(isLogNormal) ? LONG_TAIL_FACTOR : 1);
+    const tasks = BATCH_TASKS * (!isRough && hasLongTail(process) ? LONG_TAIL_FACTOR : 1);
     const seeds = clamp(Math.ceil(tasks / process.tasks), BATCH_SEEDS[isEven ? 'even' : 'uneven']);
     return {
       ...defineStudy({ process, agents }, { measure: [BATCH_SECONDS], seeds }),
@@ -118,8 +120,8 @@ function outputStudy({ process, agents }: System): Study {
 }
 
 /** The same runs as those of the output, measured for their cost. */
-const costStudy = (system: System): Study => ({
-  ...outputStudy(system),
+const costStudy = (system: System, isRough: boolean): Study => ({
+  ...outputStudy(system, isRough),
   measure: [system.process.tasks > 0 ? BILL : COST_PER_TASK],
 });
 
@@ -181,9 +183,11 @@ export interface Gauge {
   delay(process: Process, agents: number): Promise<Reading>;
   /** A batch's bill, or else the dollars for each finished task. It is always simulated. */
   cost(process: Process, agents: number): Promise<Reading>;
+  /** The gauge for the many points that only shape a process's curve or a search. It may take fewer runs for each. */
+  rough(process: Process): Gauge;
 }
 
-export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
+export function createGauge(measure: (study: Study) => Promise<Sample>, isRough = false): Gauge {
   async function read(study: Study): Promise<Reading> {
     const { outcomes: all, means } = await measure(study);
     const outcomes = all.filter((outcome) => outcome !== null);
@@ -194,7 +198,7 @@ export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
   async function readOutput(process: Process, agents: number): Promise<Reading> {
     const saturated = { ...withoutPrices(process), arrivalsPerHour: 0 };
     if (isExact(saturated)) return calculatedReading(exactThroughput(saturated, agents));
-    const reading = await read(outputStudy({ process: saturated, agents }));
+    const reading = await read(outputStudy({ process: saturated, agents }, isRough));
     // Noise must not lift a long run above what its limits allow, or doubling one would seem to more than double it.
     const isBounded = process.tasks === 0 && !canBypassPile(process);
     return isBounded ? { ...reading, mean: Math.min(reading.mean, upperBound(process, agents)) } : reading;
@@ -206,7 +210,8 @@ export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
     known.set(process, bySize);
     return (bySize[agents] ??= readOutput(process, agents));
   }
-  return {
+  let roughGauge: Gauge | undefined;
+  const gauge: Gauge = {
     output,
     async rate(process, agents) {
       const { mean } = await output(process, agents);
@@ -217,8 +222,10 @@ export function createGauge(measure: (study: Study) => Promise<Sample>): Gauge {
       isErlangPool(process)
         ? Promise.resolve(calculateDelay(process, agents))
         : read(delayStudy({ process: withoutPrices(process), agents })),
-    cost: (process, agents) => read(costStudy({ process, agents })),
+    cost: (process, agents) => read(costStudy({ process, agents }, isRough)),
+    rough: (process) => (hasLongTail(process) ? (roughGauge ??= createGauge(measure, true)) : gauge),
   };
+  return gauge;
 }
 
 /** A point of the curve: a batch's seconds, or else the tasks finished in an hour, which cannot exceed the arrivals. */

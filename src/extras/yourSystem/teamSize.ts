@@ -220,7 +220,7 @@ async function findBatch(gauge: Gauge, basis: Basis, own: Reading): Promise<Batc
 export async function findProcess(gauge: Gauge, system: System): Promise<ProcessFinding> {
   const { process, agents } = system;
   const own = await gauge.output(process, agents);
-  const diagnosis = await diagnose(gauge, system);
+  const diagnosis = await diagnose(gauge.rough(process), system);
   const basis: Basis = {
     ...system,
     diagnosis,

@@ -77,8 +77,9 @@ async function dragAgents(page) {
   return latencies;
 }
 
-/** @param {Latency[]} latencies */
-const summarize = (latencies) => describeLatencies(latencies.map(({ whole }) => whole).sort((a, b) => a - b));
+/** @param {Latency[]} latencies @param {keyof Latency} part */
+const summarize = (latencies, part = 'whole') =>
+  describeLatencies(latencies.map((latency) => latency[part]).sort((a, b) => a - b));
 
 /** @param {string} work @param {Latency} latency */
 function printSimulated(work, { point, headline, whole }) {
@@ -86,7 +87,7 @@ function printSimulated(work, { point, headline, whole }) {
   printRow(`Your system: ${work}, to its point, headline and whole answer`, times, '≤ 500 ms, ≤ 3,000 ms');
 }
 
-/** A nightly batch of 60 coding tasks. The times are those of the whole answer, with both curves. @param {Page} page */
+/** A nightly batch of 60 coding tasks. @param {Page} page */
 async function editPricedWaves(page) {
   /** @param {string} name @param {string} text */
   async function type(name, text) {
@@ -112,11 +113,10 @@ await withBrowser(async (bench) => {
   const entries = [];
   for (const text of TYPED_TIMES) entries.push(await enter(page, 'Time of Run tests', text));
   printRow('Your system: entry to a calculated answer', summarize(entries), '≤ 100 ms');
-  printRow(
-    'An edit in Your system with prices and waves',
-    summarize(await editPricedWaves(page)),
-    '≤ 1,000 ms',
-  );
+  const edits = await editPricedWaves(page);
+  const work = 'An edit in Your system with prices and waves';
+  printRow(`${work}, to its time and bill`, summarize(edits, 'headline'), '≤ 1,000 ms');
+  printRow(`${work}, to both curves and the changes`, summarize(edits), '≤ 1,000 ms');
   await page.close();
 
   for (const [label, field] of Object.entries(SIMULATED)) {
