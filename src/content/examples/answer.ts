@@ -3,6 +3,7 @@ import type { Value } from '../../engine/contract/params.ts';
 import type { CardFinding, Evidence, Finding, Wording } from './finding.ts';
 import type { Question } from './question.ts';
 import type { Served } from '../../analysis/statistics/leftOut.ts';
+import type { Relation } from '../../analysis/statistics/relation.ts';
 
 /** One of the compared runs, finished, over all its seeds. A sentence that quotes a missing value is not shown. */
 export interface Reading {
@@ -20,6 +21,8 @@ export interface Reading {
   bySeed(metric: string): readonly number[];
   /** The work that the value leaves out, if any. */
   leftOut(metric: string): Served['leftOut'];
+  /** How the value relates to another run's, by the page's rule for a lead. "ahead" means better. */
+  compare(metric: string, other: Reading, better: 'more' | 'less'): Relation;
   /** Why a mean is missing: it has no samples, or too few. */
   shortage(metric: string): 'none' | 'few' | undefined;
   /** The metric's value, rounded and with its unit. */

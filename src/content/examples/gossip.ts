@@ -1,4 +1,3 @@
-import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
 import { DEGREE_PICTURE } from '../../engine/contract/degreePicture.ts';
 import { formatNumber, formatQuantity } from '../../engine/contract/format.ts';
 import type { Reading } from './answer.ts';
@@ -186,12 +185,8 @@ export const gossipExamples: Example[] = defineExamples([
           (run) => run.value('protocol.reproduction') > 1 && run.value('protocol.infective') > 0,
         );
         const period = mayStillRise ? ` of the first ${fewer.time}` : '';
-        const [low, high] = [fewer, more].map((run) => ({ outcomes: run.bySeed(peak) }));
         return {
-          verdict: nameVerdict(
-            compareOutcomes(low, high, { better: 'less', isPercent: true }),
-            YES_IF_BETTER,
-          ),
+          verdict: nameVerdict(fewer.compare(peak, more, 'less'), YES_IF_BETTER),
           facts: `at the peak${period}, ${fewer.text(peak)} are infected with fewer contacts, and ${more.text(peak)} with more`,
         };
       },

@@ -4,6 +4,7 @@
  */
 import { greatest } from 'd3';
 import { exampleOf, originalOf } from '../../document/links/exampleLink.ts';
+import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { Conclusion, Reading, ResultStatement } from '../../content/examples/answer.ts';
@@ -151,6 +152,12 @@ function createReading(evidence: Evidence, run: number, quoted: QuotedFigure[]):
     value: (chart) => quote(chart),
     bySeed: (chart) => read(chart).bySeed ?? [],
     leftOut,
+    compare: (chart, other, better) =>
+      compareOutcomes(
+        { outcomes: read(chart).bySeed ?? [], leftOut: leftOut(chart) },
+        { outcomes: other.bySeed(chart), leftOut: other.leftOut(chart) },
+        { better, isPercent: unit(chart) === '%' },
+      ),
     shortage(chart) {
       // `count` is the number of samples, or NaN for a metric that does not count them.
       const { value, count } = read(chart);
