@@ -106,7 +106,8 @@ export function curveChart(curve: StyledCurve): ChartSpec {
     xPrompt: curve.prompt,
     subtitle: curve.basis,
     note: layers.map(noteOf).filter(Boolean).join(' ') || undefined,
-    shadesGap: lines.length === 2,
+    // Beside the bands of the intervals, a shaded gap would pass for one.
+    shadesGap: lines.length === 2 && !curve.showsNoise,
     intervalLabel: layers.flatMap((layer) => ('intervalLabel' in layer && layer.intervalLabel) || []).at(0),
     intervalInLegend: false,
     labels: needsNames(series) ? 'ends' : 'none',
