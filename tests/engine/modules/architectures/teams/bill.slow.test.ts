@@ -78,15 +78,16 @@ it.each([
 });
 
 it.each([
-  [100.5, []],
+  [100.5, 'Context, every 5 calls', 0],
   // Call m reads 30,000 + 1,700 × (m − 1) tokens.
-  [101.5, ['Passes a 200k window at call 102']],
-  [210, ['Passes a 200k window at call 102']],
-])('subagent-cost marks at second %d where one agent has passed its window', (time, texts) => {
+  [101.5, '200k window full at call 102', 1],
+  [210, '200k window full at call 102', 1],
+])('subagent-cost marks at second %d where one agent has passed its window', (time, text, levels) => {
   const session = openSession(scenarioOf('subagent-cost', {}, 1));
   atOnce(session.seek(time));
-  const { landmarks = [] } = readScenes(session.world, 0)[0] as PlotScene;
-  expect(landmarks.filter(({ at }) => at[1] === 200_000).map(({ text }) => text)).toEqual(texts);
+  const { landmarks = [], lines } = readScenes(session.world, 0)[0] as PlotScene;
+  expect(landmarks[1].text).toBe(text);
+  expect(lines.filter(({ positions }) => positions.at(0)?.[1] === 200_000)).toHaveLength(levels);
 });
 
 it('subagent-cost stops drawing the calls of a subagent that crashes', () => {

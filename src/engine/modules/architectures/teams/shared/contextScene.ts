@@ -145,11 +145,14 @@ function drawMessages(
   ];
 }
 
-function describeCalls(calls: readonly Calls[]): Pick<Landmark, 'text' | 'colour'> {
+/** `overflow` is the first call that has passed the window, if one has. */
+function describeCalls(calls: readonly Calls[], overflow?: number): Pick<Landmark, 'text' | 'colour'> {
   const repeated = calls.find(({ kind }) => kind === 'repeated');
   if (repeated) return { text: `Each repeats ${counted(repeated.turns, 'call')}`, colour: 'ochre' };
-  return calls.some(({ kind }) => kind === 'compaction')
-    ? { text: 'Restarts from a summary', colour: 'ochre' }
+  if (calls.some(({ kind }) => kind === 'compaction'))
+    return { text: 'Restarts from a summary', colour: 'ochre' };
+  return overflow
+    ? { text: `${formatNumber(WINDOW_TOKENS / 1000)}k window full at call ${overflow}`, colour: 'ink' }
     : { text: `Context, every ${CALLS_PER_BAR} calls` };
 }
 
@@ -164,25 +167,6 @@ function findOverflow(calls: readonly Calls[], agent: number, time: number): num
     before += made;
   }
   return undefined;
-}
-
-/** A dashed line at the window's height, once some context has passed it, with the first call that did. */
-function drawWindow(
-  [previous, present]: readonly (readonly Calls[])[],
-  lanes: readonly Lane[],
-  [left, right]: readonly number[],
-  now: number,
-): Required<Pick<PlotScene, 'lines' | 'landmarks'>> {
-  const calls = lanes.flatMap(
-    ({ agent }) => findOverflow(previous, agent, Infinity) ?? findOverflow(present, agent, now) ?? [],
-  );
-  if (calls.length === 0) return { lines: [], landmarks: [] };
-  const positions = [left, right].map((x): PlotPosition => [x, WINDOW_TOKENS]);
-  const text = `Passes a ${formatNumber(WINDOW_TOKENS / 1000)}k window at call ${Math.min(...calls)}`;
-  return {
-    lines: [{ positions, style: WINDOW, look: 'dashed' }],
-    landmarks: [{ at: positions[0], text, anchor: 'start' }],
-  };
 }
 
 /** The agents stand on the `floor`: each worker under its bars, and any lead at the `left` edge. */
@@ -231,7 +215,13 @@ export function contextScene(
   const [left, right] = [-LEAD_ROOM * calls, (1 + AGENT_GAP) * calls];
   const [floor, ceiling] = [FLOOR * peak, CEILING * peak];
   const team = drawTeam(run, previous, lanes, [left, floor], nameAgent);
-  const limit = drawWindow([previous, present], lanes, [left, right], now);
+  const overflow = lanes
+    .flatMap(
+      ({ agent }) => findOverflow(previous, agent, Infinity) ?? findOverflow(present, agent, now) ?? [],
+    )
+    .at(0);
+  const level = [0, right].map((x): PlotPosition => [x, WINDOW_TOKENS]);
+  const limit: PlotLine[] = overflow ? [{ positions: level, style: WINDOW, look: 'dashed' }] : [];
   // The first calls count as made at once, and their price would tip off a guess at the start.
   const bill = formatMoney(now > 0 ? priceCalls(present, common, now) : 0);
   return {
@@ -242,11 +232,10 @@ export function contextScene(
     x: { range: [left, right], isShared: true },
     y: { range: [floor, ceiling], isShared: true },
     ...team,
-    lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...limit.lines, ...team.lines],
+    lines: [...drawBars(lanes, calls > MAX_SPACED_CALLS ? 0 : BAR_GAP), ...limit, ...team.lines],
     landmarks: [
       { at: [left, ceiling], text: `This task: ${bill}`, colour: 'blue', anchor: 'start' },
-      { at: [right, ceiling], ...describeCalls([...present, ...previous]), anchor: 'end' },
-      ...limit.landmarks,
+      { at: [right, ceiling], ...describeCalls([...present, ...previous], overflow), anchor: 'end' },
       ...team.landmarks,
     ],
     data: tabulate(lanes, nameAgent),
