@@ -4,6 +4,7 @@ import type { ReadSetting } from '../schema/setting.ts';
 import results from './tasks.json' with { type: 'json' };
 
 export interface TeamTask extends Preset {
+  set: Readonly<Record<string, number>>;
   benchmark: string;
   /** Whether the team model's constants were fitted to it. */
   isFitted: boolean;
@@ -12,7 +13,7 @@ export interface TeamTask extends Preset {
 }
 
 /** Decomposability is assumed. The difficulty gives one simulated agent the measured success rate. */
-const settings = (parallelShare: number, tools: number, difficulty: number): Preset['set'] => ({
+const settings = (parallelShare: number, tools: number, difficulty: number): TeamTask['set'] => ({
   'environment.parallelShare': parallelShare,
   'environment.tools': tools,
   'environment.difficulty': difficulty,
