@@ -172,18 +172,19 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
   const figures = failure ? undefined : wordFaults(facts, compared);
   // Beside two figures, that neither design is ahead would read as a contradiction.
   const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
+  const bound = wordLowerBound(facts, compared);
   const before = dropEmpty([
     wordIgnoredLies(facts) ?? wordUnranked(facts),
     failure ?? figures ?? wordLoneResult(facts),
     idleAxis,
     isStated && wordContest(facts, contest, idleAxis !== undefined),
-    wordLowerBound(facts, compared),
+    bound,
   ]);
   const warning =
     sizeLimit ?? wordSpared(facts) ?? wordHiddenPrice(facts, compared) ?? wordEnd(facts, compared);
   const after = dropEmpty([warning ?? say`${facts.caveat}`]);
-  // The sentence on added faults is long, and with a contest it already fills the headline.
-  const isFull = Boolean(contest && facts.addedFaults?.length);
+  // The sentence on added faults or on a lower bound is long, and with a contest it already fills the headline.
+  const isFull = Boolean(contest && (bound ?? facts.addedFaults?.length));
   // A lone point has no trend, and its figure would only distract from its failures.
   const hasTrend = !idleAxis && !isFull && !(failure && facts.sizes.length === 1);
   const growth = hasTrend ? wordGrowth(withoutRepeatedNames(facts, join(before)), compared, contest) : [];

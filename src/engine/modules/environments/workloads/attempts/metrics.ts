@@ -117,6 +117,7 @@ export const metrics: readonly Metric<Totals, Values>[] = [
   {
     id: 'replies',
     label: 'Debate replies per task',
+    short: 'Replies',
     unit: '',
     help: 'Mean number of model calls per finished task that were replies in a debate.',
     better: 'less',
