@@ -1,4 +1,4 @@
-import { type ReactNode, useEffect, useMemo, useRef } from 'react';
+import { type ReactNode, useEffect, useMemo } from 'react';
 import type { MeasuredData } from '../../../content/schema/document.ts';
 import { chooseReading } from '../../../input/measurements/choose.ts';
 import { askAboutCorrection, findCorrection } from '../../../input/measurements/corrections.ts';
@@ -7,7 +7,6 @@ import { Picker } from '../../common/controls/Picker.tsx';
 import { Menu } from '../../common/Menu.tsx';
 import { MenuItem } from '../../common/MenuItems.tsx';
 import { showError } from '../../common/store/errors.ts';
-import { openOwnFiles } from '../../common/store/handover.ts';
 import { isTableDocument } from '../../../document/links/measuredData.ts';
 import type { PlaygroundController } from '../store/controller.ts';
 import { useController } from '../context.ts';
@@ -17,36 +16,6 @@ import { askReading, withdrawQuestion } from './store/askReading.ts';
 import { kindOptions, optionLabels } from './store/readingLabels.ts';
 
 const MAX_LISTED_GROUPS = 500;
-
-export function AddMeasuredData(): ReactNode {
-  const controller = useController();
-  const input = useRef<HTMLInputElement>(null);
-  const open = async (file: File): Promise<void> => {
-    if (await openOwnFiles([file])) return;
-    const { openMeasurements } = await import('./store/measurements.ts');
-    await openMeasurements(controller, file, { adds: true });
-  };
-  return (
-    <>
-      <MenuItem
-        label="Add measured data"
-        help="A table of sizes and values, or the output of a benchmark tool"
-        keywords="fit, csv, import, benchmark"
-        onSelect={() => input.current?.click()}
-      />
-      <input
-        ref={input}
-        type="file"
-        hidden
-        onChange={({ target }) => {
-          const file = target.files?.[0];
-          if (file) open(file).catch(showError);
-          target.value = '';
-        }}
-      />
-    </>
-  );
-}
 
 /** Recorded runs have no columns to choose, and so no row of controls. */
 export function RemoveRecordedRuns(): ReactNode {

@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { MenuItem } from '../../../app/common/MenuItems.tsx';
 import { ViewMenuItems } from '../../../app/common/ViewMenuItems.tsx';
 import { useController } from '../../../app/playground/context.ts';
-import { AddMeasuredData } from '../../../app/playground/scaling/MeasuredControls.tsx';
+import { AddMeasuredData } from '../../../app/playground/scaling/AddMeasuredData.tsx';
 import { CostCurve, ProcessCurve } from './ProcessCurve.tsx';
 import { ProcessHeadline } from './ProcessHeadline.tsx';
 import { useAnswer } from './useProcess.ts';
