@@ -95,7 +95,7 @@ it('takes its bar and its lead’s load from the finished runs, and lists a grou
 
 it('says what context is, and names what the arcs show', () => {
   const { texts, tooltips } = look({ agents: 8, roles: 'generalists', talk: 'Hub' }, LAPTOP);
-  expect(texts.join('|')).toMatch(/Loading context \d+%.*last 4\ss.*Kinds learnt/);
+  expect(texts.join('|')).toMatch(/Loading context \d+%.*last 4\ss.*kinds it has learnt/);
   expect(tooltips.flat()).toContainEqual(expect.stringMatching(/^Context: .* keeps in mind\.$/));
 });
 

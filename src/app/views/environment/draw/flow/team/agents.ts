@@ -22,7 +22,7 @@ const ACTIVITIES: Record<TeamMember['activity'], string> = {
   other: 'Waiting or preparing',
 };
 /** In radii of the whole agent. */
-const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.74, 0.93, 0.13];
+const [DISC_RADIUS, ARC_RADIUS, ARC_WIDTH] = [0.72, 0.92, 0.17];
 /** A smaller agent has no room for the task or report that it holds. */
 const MIN_DETAILED_RADIUS = 9;
 const MIN_BOLD_RADIUS = 11;
@@ -30,6 +30,7 @@ const MIN_BOLD_RADIUS = 11;
 const MIN_ROOMY_RADIUS = 55;
 /** A smaller share of wrong notes leaves too little orange in the arcs to need a name. */
 const MIN_NAMED_WRONG = 0.05;
+const KEY_LINE = 15;
 /** The turns near which a strong agent and a liar are labelled. They are apart, and clear of the lead. */
 const [STRONG_TURN, LIAR_TURN] = [0.3, 0.72];
 
@@ -51,7 +52,7 @@ function drawArc({ surface, colours }: Stage, { x, y, radius }: Place, { right, 
   // A browser draws a line of one pixel several times faster than a slightly wider one.
   const [orbit, width] = [ARC_RADIUS * radius, radius < MIN_BOLD_RADIUS ? 1 : ARC_WIDTH * radius];
   const parts = [
-    { stroke: colours.soft, from: 0, to: right },
+    { stroke: colours.ink, from: 0, to: right },
     { stroke: colours.orange, from: right, to: right + wrong },
   ];
   const angleOf = (share: number): number => 2 * Math.PI * (share - 0.25);
@@ -175,9 +176,12 @@ export function drawKey(stage: Stage): HitArea {
   drawArc(stage, place, learnt);
   drawDisc(stage, place, 'other');
   const left = place.x + radius + 6;
-  surface.text(unit > 0.6 ? 'Kinds learnt' : 'Learnt', left, place.y, { fill: colours.soft });
-  if (unit > 0.6 && learnt.wrong >= MIN_NAMED_WRONG)
-    surface.text('Wrong notes', left, place.y + 15, { fill: colours.orange });
+  if (unit > 0.6) {
+    surface.text('An agent, and the', left, place.y - KEY_LINE / 2, { fill: colours.soft });
+    surface.text('kinds it has learnt', left, place.y + KEY_LINE / 2, { fill: colours.ink });
+    if (learnt.wrong >= MIN_NAMED_WRONG)
+      surface.text('Wrong notes', left, place.y + 1.5 * KEY_LINE, { fill: colours.orange });
+  } else surface.text('Learnt', left, place.y, { fill: colours.ink });
   return {
     rect: { ...boxAround(place), width: 2 * radius + 6 * wordSize },
     describe: () => [
