@@ -8,9 +8,10 @@ import {
   passesPerTask,
   passSeconds,
   type Process,
+  runsInWaves,
   workSeconds,
 } from '../../engine/contract/processSteps.ts';
-import { losesMuch } from '../../findings/shape.ts';
+import { gainAtBend, losesMuch } from '../../findings/shape.ts';
 import { type Proposal, changeStep, doubleLimits, dropSlowdown, halveConflicts } from './changes.ts';
 import {
   agentSeconds,
@@ -22,7 +23,7 @@ import {
   tightestOf,
 } from './limits.ts';
 import type { Gauge } from './points.ts';
-import { findHighest, type Survey, survey } from './survey.ts';
+import { canFall, findHighest, type Survey, survey } from './survey.ts';
 
 /** A fall counts if it shows within this many times the bend, or at the visitor's size. */
 const FALL_REACH = 4;
@@ -95,7 +96,7 @@ async function blameFall(
   const far = Math.min(MAX_PROCESS_AGENTS, Math.max(agents, FALL_REACH * bend));
   const hasFallen = async (at: number): Promise<boolean> =>
     at > peak && losesMuch(most - (await gauge.rate(process, at)), most);
-  if (bend === Infinity || !(await hasFallen(far))) return undefined;
+  if (bend === Infinity || !canFall(process) || !(await hasFallen(far))) return undefined;
   const binding = listBinding(process, size);
   const worn = binding.filter((limit) => {
     const atPeak = allowedPerHour(process, limit, peak);
@@ -126,8 +127,25 @@ function countPlaces(process: Process, { kind, steps }: Cause): number {
   return kind === 'queue' ? Math.min(...steps.map(placesAt)) : 1;
 }
 
+/**
+ * Whether a batch that only its waves hold back needs an agent for every task. It nearly always does, and a search from
+ * below would simulate many sizes, one after the other, to find that.
+ */
+async function needsOneWave(gauge: Gauge, process: Process): Promise<boolean> {
+  const { tasks } = process;
+  if (!runsInWaves(process) || tasks === 1 || tasks > MAX_PROCESS_AGENTS) return false;
+  if (canFall(process) || listLimits(process, tasks).length > 0) return false;
+  const sizes = [tasks, Math.floor(NEARLY_AS_MANY * tasks)];
+  const [most, withFewer] = await Promise.all(sizes.map((size) => gauge.rate(process, size)));
+  return withFewer < gainAtBend(most);
+}
+
 export async function diagnose(gauge: Gauge, system: System): Promise<Diagnosis> {
   const { process, agents } = system;
+  if (await needsOneWave(gauge, process)) {
+    const { tasks } = process;
+    return { shape: 'levels', most: await gauge.rate(process, tasks), peak: tasks, bend: tasks };
+  }
   const found = await survey(gauge, process);
   const { most, bend } = found;
   // The cause is sought at the visitor's size, or where they will first meet one.

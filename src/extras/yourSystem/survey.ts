@@ -77,7 +77,7 @@ export async function findFirstSize(
 }
 
 /** Slowdowns and conflicts alone level off, unless they wear a limit down or one more agent costs more than it adds. */
-function canFall(process: Process): boolean {
+export function canFall(process: Process): boolean {
   if (process.tasks > 0)
     return process.steps.some((step) => hasConflicts(step) || (step.extraSeconds > 0 && step.share > 0));
   if (listLimits(process, 1).some((limit) => allowedPerHour(process, limit, 2) < limit.perHour)) return true;

@@ -131,6 +131,16 @@ describe('waves', () => {
     expect(steady.headline).not.toContain('wave');
   });
 
+  it.each([{ spread: 0.5 }, { p95Seconds: 1500 }, { p95Seconds: 2700 }])(
+    'need four points for their headline, with %o',
+    async (times) => {
+      const { finding, counts } = await answer(
+        system(8, { tasks: 60, waves: true, steps: [{ seconds: 360, ...times }] }),
+      );
+      expect([finding.size, counts.simulated]).toEqual([60, 4]);
+    },
+  );
+
   it('have a time and a bill that are true at every size', async () => {
     const { sizes, values, cost } = await measureLine(openGauge().gauge, evenBatch(8, true), 64, 60);
     const errors = sizes.map((agents, i) => Math.abs(values[i] / 60 / minutesInWaves(agents) - 1));
