@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { defineProcess } from '../../../../src/content/yourSystem/starts.ts';
 import { meanSeconds, stepDefaults } from '../../../../src/engine/contract/processSteps.ts';
+import { pasteRows } from '../../../../src/extras/yourSystem/page/store/pastedRows.ts';
 import {
   formatPrice,
   parseAgentPrice,
@@ -65,6 +66,34 @@ describe('a step’s cost', () => {
     expect(() => priceOf('$3/M', { ...limited, budget: 'dollars' })).toThrow('expected the tokens too');
   });
 
+  it('takes no tokens from a limit on requests, and does not pay the same tokens twice', () => {
+    expect(() => priceOf('$3/M', { ...stepDefaults, rate: 50, uses: 10 })).toThrow('expected the tokens too');
+    const limited: Row = { ...stepDefaults, rate: 4e6, uses: 1.5e6 };
+    expect(priceOf('$3/M + $0.10', limited).price).toBe(4.6);
+    for (const typed of ['$3/M and $15/M', '$3/M + 100k at $15/M'])
+      expect(() => priceOf(typed, limited)).toThrow('expected the tokens too');
+  });
+
+  it('is pasted from a column with its heading, and gives its tokens to a pasted limit', () => {
+    const paste = (...lines: string[]) =>
+      pasteRows(
+        joinTable(defineProcess({ steps: [{}] })),
+        lines.join('\n'),
+        { index: 0, column: 'name' },
+        rangeOf,
+      ).steps;
+    expect(
+      paste(
+        'Step\tTime\tCost ($)\tLimit',
+        'Code\t6 min\t1.5M at $3/M\t4M TPM',
+        'Test\t1 min\t0.10\t2',
+        'Merge\t1 min\t\t',
+      ),
+    ).toMatchObject([{ price: 4.5, uses: 1.5e6 }, { price: 0.1, limit: 2 }, { price: 0 }]);
+    for (const heading of ['Cost per hour', 'Cost (€)', 'Cost (cents)'])
+      expect(() => paste(`Step\tTime\t${heading}`, 'Code\t6 min\t2')).toThrow('none of the columns');
+  });
+
   it('gives its tokens to a limit on tokens, and to no other', () => {
     const priced = withPrice(stepDefaults, priceOf('1.5M tokens at $3/M'));
     const usesOf = (budget: string): number => shareTokens({ ...priced, rate: 4e6, budget }).uses;
@@ -121,6 +150,7 @@ describe('a time with a 95th percentile', () => {
     '6 min, p95',
     '3-9 min, p95 25 min',
     '6 min, p99 25 min',
+    '6 min on average, p95 25 min',
   ])('“%s” is refused', (typed) => expect(() => timeOf(typed)).toThrow(/^Time: .+ expected .*p95/));
 
   it('outlasts another kind of work, but not another time', () => {

@@ -3,16 +3,28 @@ import { MAX_STEPS } from '../../../../engine/contract/processSteps.ts';
 import { errorText } from '../../../../engine/contract/values.ts';
 import { UnclearEntry } from '../../../../app/common/store/typedNumber.ts';
 import { isTimeUnit, quote } from './steps/phrases.ts';
-import { createRow, readLimit, type Row, type Table, withTime, workOf } from './steps/table.ts';
+import { parsePrice } from './steps/prices.ts';
+import {
+  createRow,
+  readLimit,
+  type Row,
+  shareTokens,
+  type Table,
+  tokensOfLimit,
+  withPrice,
+  withTime,
+  workOf,
+} from './steps/table.ts';
 import { parseName, parseStepTime, type RangeOf } from './steps/typing.ts';
 
-const COLUMNS = ['name', 'time', 'limit'] as const;
+const COLUMNS = ['name', 'time', 'limit', 'price'] as const;
 export type Column = (typeof COLUMNS)[number];
 
 const HEADINGS: Record<Column, RegExp> = {
   name: /^(steps?|stage|phase|task|name|step name)$/,
   time: /^((mean|average|avg) )?(takes|time|duration|)$/,
   limit: /^(limit|at once|concurrency|capacity|parallel|slots)$/,
+  price: /^(cost|price)( each| per (pass|task|step|call))?( usd| dollars)?$/,
 };
 
 interface Heading {
@@ -23,7 +35,7 @@ interface Heading {
 
 function readHeading(cell: string): Heading {
   const words: string[] = cell.toLowerCase().match(/[\p{L}\d]+/gu) ?? [];
-  if (words.length === 0) return {};
+  if (words.length === 0 || /[€£¥¢]/.test(cell)) return {};
   const unit = words.find(isTimeUnit);
   const name = words.filter((word) => word !== unit && word !== 'in').join(' ');
   const candidates = unit ? (['time'] as const) : COLUMNS;
@@ -40,7 +52,8 @@ function fillCell(
   rangeOf: RangeOf,
 ): Row {
   if (column === 'name') return { ...row, name: parseName(cell, rangeOf('name')) };
-  if (column === 'limit') return { ...row, ...readLimit(cell, row, rangeOf) };
+  if (column === 'limit') return shareTokens({ ...row, ...readLimit(cell, row, rangeOf) });
+  if (column === 'price') return withPrice(row, parsePrice(cell, tokensOfLimit(row), rangeOf('price')));
   if (column === 'time') {
     if (!unit && /^[\d.,]+$/.test(cell))
       throw new RangeError(
@@ -49,7 +62,7 @@ function fillCell(
     return withTime(row, parseStepTime(cell, unit, rangeOf('seconds')), workOf(table));
   }
   if (cell === '') return row;
-  throw new RangeError(`${quote(cell)} is in none of the columns Step, Takes and Limit.`);
+  throw new RangeError(`${quote(cell)} is in none of the columns Step, Takes, Limit and Cost.`);
 }
 
 interface Place {
@@ -64,7 +77,10 @@ function readPasted(text: string, at: Place) {
     .map((line) => line.split('\t').map((cell) => cell.trim()));
   const named = lines[0].map(readHeading);
   const hasHeadings = lines.length > 1 && named.some(({ column }) => column) && !/\d/.test(lines[0].join());
-  const byPlace = COLUMNS.slice(COLUMNS.indexOf(at.column)).map((column) => ({ column }));
+  // The table shows no column of prices, so only a heading makes one.
+  const byPlace = COLUMNS.slice(COLUMNS.indexOf(at.column), COLUMNS.indexOf('price')).map((column) => ({
+    column,
+  }));
   const [headings, rows]: [Heading[], string[][]] = hasHeadings ? [named, lines.slice(1)] : [byPlace, lines];
   const filled = headings.slice(0, rows[0].length).map(({ column }) => column);
   const areNew = filled.includes('name') && filled.includes('time');

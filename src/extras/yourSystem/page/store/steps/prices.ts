@@ -65,7 +65,9 @@ export function parsePrice(typed: string, knownTokens: number | undefined, range
   if (FREE.test(text)) return { price: 0 };
   askAboutThousands('Cost', typed);
   const parts = text.split(/ ?\+ ?| and | plus /);
-  const terms = parts.map((part) => readTerm(part, typed, knownTokens));
+  // A limit does not say how many of its tokens are paid at each of two rates.
+  const hasOneRate = parts.filter((part) => readPerMillion(part) !== undefined).length === 1;
+  const terms = parts.map((part) => readTerm(part, typed, hasOneRate ? knownTokens : undefined));
   const price = roundNoise(terms.reduce((total, term) => total + term.price, 0));
   if (!isWithin(price, range)) refuse('Cost', typed, `${PRICE_EXAMPLES}, up to ${formatMoney(range.max)}`);
   return terms.length === 1 && price > 0 ? { ...terms[0], price } : { price };

@@ -81,9 +81,11 @@ export const hasTypedRange = ({ spread, p95Seconds, steady, isAssumed }: Row): b
 /** Whether a limit counts tokens, and those of a pass are still at their default. */
 export const lacksTokens = ({ budget, uses }: Row): boolean => budget === 'tokens' && uses === 1;
 
-/** The tokens of a pass, if its limit has them. A rate that does not say what it counts may be one of tokens. */
-export const tokensOfLimit = ({ rate, budget = 'tokens', uses }: Row): number | undefined =>
-  rate > 0 && budget === 'tokens' && uses > 1 ? uses : undefined;
+/** The tokens of a pass, if its limit has them. A large rate that does not say what it counts may be one of tokens. */
+export function tokensOfLimit({ rate, budget, uses }: Row): number | undefined {
+  const countsTokens = budget ? budget === 'tokens' && rate > 0 : rate >= MIN_TOKEN_LIMIT;
+  return countsTokens && uses > 1 ? uses : undefined;
+}
 
 /** A limit that still lacks the tokens of a pass takes those of the price, so that they are typed only once. */
 export function shareTokens(row: Row): Row {

@@ -125,6 +125,8 @@ export function parseStepTime(typed: string, bareUnit: string, range: Range): Ty
   const [usual, slow, ...others] = typed.trim().split(BEFORE_P95);
   if (/\bp ?(?!50|95)\d/i.test(typed)) refuse('Time', typed, 'the 95th percentile, as in 6 min, p95 25 min');
   if (slow === undefined) return parseTime(typed, bareUnit, range);
+  if (/\b(mean|average|avg)\b/i.test(usual))
+    refuse('Time', typed, 'the median beside a p95, as in 6 min, p95 25 min');
   const texts = [usual.replace(BEFORE_MEDIAN, ''), slow.replace(/\)$/, '')];
   const unit =
     texts
