@@ -80,8 +80,8 @@ it.each([
 it.each([
   [100.5, 'Context, every 5 calls', 0],
   // Call m reads 30,000 + 1,700 × (m − 1) tokens.
-  [101.5, '200k window full at call 102', 1],
-  [210, '200k window full at call 102', 1],
+  [101.5, '200k window full: call 102', 1],
+  [210, '200k window full: call 102', 1],
 ])('subagent-cost marks at second %d where one agent has passed its window', (time, text, levels) => {
   const session = openSession(scenarioOf('subagent-cost', {}, 1));
   atOnce(session.seek(time));

@@ -152,7 +152,7 @@ function describeCalls(calls: readonly Calls[], overflow?: number): Pick<Landmar
   if (calls.some(({ kind }) => kind === 'compaction'))
     return { text: 'Restarts from a summary', colour: 'ochre' };
   return overflow
-    ? { text: `${formatNumber(WINDOW_TOKENS / 1000)}k window full at call ${overflow}`, colour: 'ink' }
+    ? { text: `${formatNumber(WINDOW_TOKENS / 1000)}k window full: call ${overflow}`, colour: 'ink' }
     : { text: `Context, every ${CALLS_PER_BAR} calls` };
 }
 
