@@ -5,6 +5,7 @@ import { listNodeFields } from '../../../src/app/playground/editors/roles/store/
 import { withAccuracy, withCheckRates } from '../../../src/app/playground/editors/roles/store/rates.ts';
 import type { Workflow } from '../../../src/engine/contract/workflow.ts';
 import { listOpenQuestions } from '../../../src/engine/contract/workflowArrows.ts';
+import { keepValues } from '../../../src/input/workflow/keptValues.ts';
 import {
   scenarioOf,
   scenesAt,
@@ -12,6 +13,7 @@ import {
   to,
   workflowOf,
 } from '../../engine/modules/environments/workloads/workflow/helpers.ts';
+import { importWorkflow } from '../../input/flowchartHelpers.ts';
 import { choiceOf, choose, defaults, fieldOf } from './roleHelpers.ts';
 
 const PERFECT = { catches: 1, falseRejections: 0 };
@@ -136,4 +138,46 @@ it('shows in a row the time that divided copies take', () => {
       .map(({ label, text }) => `${label} ${text}`);
   expect(timeInRow(1)).toEqual(['Time per call 1']);
   expect(timeInRow({ base: 2, per: { '1/width': 80 } })).toEqual(['Time of the job 80']);
+});
+
+describe('a check with two arrows back', () => {
+  const SHARING = 'The arrows back count their tries';
+  const separate = rate(
+    workflowOf({
+      Plan: { next: to('Write') },
+      Write: { next: to('Review') },
+      Review: {
+        next: [
+          { to: ['end'], ifApproved: true },
+          { to: ['Plan'], ifRejected: true, atMost: 1 },
+          { to: ['Write'], ifRejected: true, atMost: 1 },
+        ],
+      },
+    }),
+  );
+
+  it('gets one counter with one click, and two again with another', () => {
+    const shared = choose(separate, 'Review', SHARING, 'Together');
+    expectSuccess(separate, 0.875);
+    expectSuccess(shared, 0.75);
+    expectSuccess(choose(shared, 'Review', SHARING, 'Separately'), 0.875);
+  });
+
+  it('keeps separate counters when its chart is pasted again', () => {
+    const pasted = importWorkflow(
+      'flowchart LR\nPlan --> Write --> Review -->|pass| End\nReview -->|fail: plan| Plan\nReview -->|fail: style| Write',
+    );
+    expect(choiceOf(pasted, 'Review', SHARING).chosen).toEqual(['Together']);
+    const { workflow } = keepValues(pasted, choose(pasted, 'Review', SHARING, 'Separately'));
+    expect(choiceOf(workflow, 'Review', SHARING).chosen).toEqual(['Separately']);
+  });
+
+  it('has one limit for a shared counter', () => {
+    const limitsAfterEdit = (workflow: Workflow) =>
+      fieldOf(workflow, 'Review', 'To Plan at most')
+        .set('3')
+        .nodes.Review.next?.flatMap(({ atMost }) => atMost ?? []);
+    expect(limitsAfterEdit(separate)).toEqual([3, 1]);
+    expect(limitsAfterEdit(choose(separate, 'Review', SHARING, 'Together'))).toEqual([3, 3]);
+  });
 });

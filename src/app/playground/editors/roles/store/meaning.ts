@@ -130,9 +130,20 @@ export const withEnding = (workflow: Workflow, arrow: Arrow, ends: Ending): Work
 export const withCounting = (workflow: Workflow, arrow: Arrow, afresh: boolean): Workflow =>
   withBranch(workflow, arrow, 'loop', { afresh });
 
-/** Sets whether a loop's tries count together with those of the node's other arrows that share theirs. */
-export const withSharing = (workflow: Workflow, arrow: Arrow, sharesTries: boolean): Workflow =>
-  withBranch(workflow, arrow, 'loop', { sharesTries });
+/** Whether a branch tries the work again. One for approved work goes on to more, and one with p = 1 calls subroutines. */
+export const isRetry = ({ atMost, ifApproved, p }: Branch): boolean =>
+  atMost !== undefined && !ifApproved && p !== 1;
+
+/** Sets whether a node's retries have one counter. It is set for all, because one arrow cannot share alone. */
+export function withSharing(workflow: Workflow, name: string, isShared: boolean): Workflow {
+  const node = workflow.nodes[name];
+  const next = node.next?.map((branch) => ({
+    ...branch,
+    // An explicit `false` outlasts a new import of the chart, which would share the counter again.
+    sharesTries: isRetry(branch) ? isShared : undefined,
+  }));
+  return withNode(workflow, name, { ...settle(node, 'loop'), next });
+}
 
 /** Sets what the results do that meet at a node. */
 export const withMeeting = (workflow: Workflow, name: string, meeting: Meeting): Workflow =>

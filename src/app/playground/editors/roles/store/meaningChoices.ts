@@ -18,6 +18,7 @@ import {
 } from '../../../../../engine/contract/workflowArrows.ts';
 import type { ChoiceSpec, OptionSpec } from './flowChoices.ts';
 import {
+  isRetry,
   listReworkers,
   withCondition,
   withCounting,
@@ -88,15 +89,15 @@ function countingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow
   return [{ label: `${nameArrow(arrow, arrows)} counts its tries for`, options }];
 }
 
-function sharingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow[]): ChoiceSpec[] {
-  const hasSibling = arrows.some(({ branch, atMost }) => branch !== arrow.branch && atMost !== undefined);
-  if (arrow.atMost === undefined || !hasSibling) return [];
-  const options = [false, true].map((sharesTries) => ({
-    label: sharesTries ? 'Shared with other arrows' : 'Its own',
-    isChosen: sharesTries === Boolean(arrow.sharesTries),
-    apply: () => withSharing(workflow, arrow, sharesTries),
+function sharingChoice(workflow: Workflow, name: string): ChoiceSpec[] {
+  const { next = [] } = workflow.nodes[name];
+  if (next.filter(isRetry).length < 2) return [];
+  const options = [false, true].map((isShared) => ({
+    label: isShared ? 'Together' : 'Separately',
+    isChosen: isShared === next.some(({ sharesTries }) => sharesTries),
+    apply: () => withSharing(workflow, name, isShared),
   }));
-  return [{ label: `${nameArrow(arrow, arrows)} has a counter that is`, options }];
+  return [{ label: 'The arrows back count their tries', options }];
 }
 
 function endingChoice(workflow: Workflow, arrow: Arrow, arrows: readonly Arrow[]): ChoiceSpec[] {
@@ -160,9 +161,14 @@ function rejectionChoice(workflow: Workflow, name: string, arrows: readonly Arro
 export function listMeaningChoices(workflow: Workflow, name: string): ChoiceSpec[] {
   const arrows = listArrows(workflow).filter(({ source }) => source === name);
   const ofArrows = arrows.flatMap((arrow) =>
-    [conditionChoice, countingChoice, sharingChoice, endingChoice]
+    [conditionChoice, countingChoice, endingChoice]
       .flatMap((list) => list(workflow, arrow, arrows))
       .map((choice) => ({ ...choice, target: arrow.target })),
   );
-  return [...meetingChoice(workflow, name), ...rejectionChoice(workflow, name, arrows), ...ofArrows];
+  return [
+    ...meetingChoice(workflow, name),
+    ...rejectionChoice(workflow, name, arrows),
+    ...sharingChoice(workflow, name),
+    ...ofArrows,
+  ];
 }

@@ -154,7 +154,12 @@ function branchFields(node: WorkflowNode, isSteered: boolean): FieldSpec[] {
         suffix: 'times',
         max: MAX_CALLS,
         isWhole: true,
-        change: (atMost) => ({ next: next.with(index, { ...branch, atMost }) }),
+        // Arrows with one counter get one limit.
+        change: (atMost) => ({
+          next: next.map((one, i) =>
+            i === index || (branch.sharesTries && one.sharesTries) ? { ...one, atMost } : one,
+          ),
+        }),
       });
     return fields.map((field) => ({ ...field, targets: branch.to }));
   });
