@@ -32,3 +32,11 @@ it('marks unfinished sizes beyond a line’s end, with one note', () => {
   expect(x.domain[1]).toBeGreaterThanOrEqual(16);
   expect(spec).toMatchObject({ gaps: sizes, note: '× Runs stall.' });
 });
+
+it('keeps a band around its line between the points that have an interval', () => {
+  const undrawn = { low: [11, NaN, 1, NaN], high: [13, NaN, 7, NaN] };
+  const bent = { ...line, x: [1, 2, 3, 4], y: [12, 6, 4, 3], undrawn };
+  const axes = { x: { label: 'Agents' }, y: { label: 'Time' } };
+  const { series } = curveChart({ ...axes, lines: [bent], dots: [], layers: [], showsNoise: true });
+  expect(series).toMatchObject([{ low: [11, 4, 1, NaN], high: [13, 8, 7, NaN], undrawn }]);
+});

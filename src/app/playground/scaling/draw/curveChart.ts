@@ -1,5 +1,5 @@
 /** Builds the chart of every scaling curve: its lines, then its layers, then the dots of the runs on screen. */
-import { range } from 'd3';
+import { range, scaleLinear } from 'd3';
 import type { AnswerCurve, CurveDot, CurveLayer, LayerPoint } from '../../../../findings/answer.ts';
 import { needsNames } from '../../../views/charts/draw/layout.ts';
 import type { ChartSeries, ChartSpec } from '../../../views/charts/draw/types.ts';
@@ -71,20 +71,21 @@ function noteOf(layer: Layer): string | undefined {
   return layer.kind === 'forecast' ? layer.note : undefined;
 }
 
-/** A line with its intervals as a band, which bridges the points that have none. */
+/** A line with its intervals as a band. At points that have none, the band's width is interpolated, so it follows the line. */
 function withBand(line: ChartSeries): ChartSeries {
-  const { x, undrawn } = line;
+  const { x, y, undrawn } = line;
   if (!undrawn) return line;
   const known = range(x.length).filter((i) => Number.isFinite(undrawn.high[i] - undrawn.low[i]));
-  if (known.length === x.length) return { ...line, ...undrawn };
-  const pick = (values: ArrayLike<number>): number[] => known.map((i) => values[i]);
-  return {
-    ...line,
-    undrawn: undefined,
-    intervalX: pick(x),
-    low: pick(undrawn.low),
-    high: pick(undrawn.high),
-  };
+  if (known.length === x.length || known.length < 2) return { ...line, ...undrawn };
+  function bridge(edge: ArrayLike<number>): number[] {
+    const distanceAt = scaleLinear(
+      known.map((i) => x[i]),
+      known.map((i) => edge[i] - y[i]),
+    );
+    const isInside = (i: number): boolean => i >= known[0] && i <= known[known.length - 1];
+    return range(x.length).map((i) => (isInside(i) ? y[i] + distanceAt(x[i]) : NaN));
+  }
+  return { ...line, low: bridge(undrawn.low), high: bridge(undrawn.high) };
 }
 
 /** A line has the same index among the chart's series as among the curve's lines. */
