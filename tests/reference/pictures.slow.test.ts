@@ -39,6 +39,18 @@ it.each(examples.map((example) => [example.id, example] as const))(
   },
 );
 
+it('names an overflow in whole words, also in a phone’s narrow node', () => {
+  const [example] = examples.filter(({ id }) => id === 'workflow-patterns');
+  const { scenario } = example.document;
+  const environment = { ...scenario.environment, contextTokens: 2000 };
+  const still = runExample({
+    ...example,
+    document: { ...example.document, scenario: { ...scenario, environment } },
+  });
+  expect(drawStill(still, 'desktop').svg).toContain('>Overflows<');
+  expect(drawStill(still, 'phone').svg).toContain('>Too big<');
+});
+
 it('notices a label that is covered, cut or beyond the edge', () => {
   const bounds = { x: 0, y: 0, width: 200, height: 100 };
   const svg = new SvgWriter(bounds);

@@ -13,7 +13,7 @@ import {
   type PicturedNode,
 } from '../../../../../engine/contract/workflowPicture.ts';
 import { formatQuantity } from '../../../../common/format.ts';
-import { writeWithin } from '../../../drawing/draw/labels.ts';
+import { fitLabel, writeWithin } from '../../../drawing/draw/labels.ts';
 import { ORANGE, type Palette } from '../../../drawing/draw/palette.ts';
 import { roundedRect, segment } from '../../../drawing/draw/shapes.ts';
 import { clamp, FONT_SIZE, overlaps, type Rect, type Surface } from '../../../drawing/draw/surface.ts';
@@ -242,6 +242,11 @@ function drawHeader(surface: Surface, palette: Palette, node: PicturedNode, box:
   return height;
 }
 
+const OVERFLOWS = 'Overflows';
+
+const noteOverflow = (room: number): string =>
+  fitLabel(OVERFLOWS, room).text === OVERFLOWS ? OVERFLOWS : 'Too big';
+
 /**
  * A node whose numbers are assumed, not measured, has a dashed outline, and a note unless that names its model. One that takes no time has no bars.
  * An overflow takes over both the outline and the note. Returns the cells of its copies.
@@ -271,9 +276,9 @@ export function drawNode(
   const headerHeight = drawHeader(surface, palette, node, box);
   const centre = box.x + box.width / 2;
   const padding = Math.min(BOX_PADDING, 0.12 * box.height, 0.1 * box.width);
-  const note = overflow ? 'Overflows' : (node.model ?? (isAssumed && 'Assumed'));
-  const noteHeight = note && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const room = box.width - NAME_MARGIN;
+  const note = overflow ? noteOverflow(room) : (node.model ?? (isAssumed && 'Assumed'));
+  const noteHeight = note && box.height - headerHeight >= MIN_NOTED_HEIGHT ? NOTE_HEIGHT : 0;
   const noteStyle = { fill: overflow ? palette.ink : palette.soft, anchor: 'middle' } as const;
   if (note && noteHeight > 0)
     writeWithin(surface, room, note, centre, box.y + box.height - noteHeight / 2 - 3, noteStyle);
