@@ -90,6 +90,15 @@ it.each([
   expect(lines.filter(({ positions }) => positions.at(0)?.[1] === 200_000)).toHaveLength(levels);
 });
 
+it.each([0, 1, 2])('run %d of subagent-cost names its dashed line in the legend', (run) => {
+  const session = openSession(scenarioOf('subagent-cost', {}, run));
+  atOnce(session.seek(495));
+  const { lines } = readScenes(session.world, 0)[0] as PlotScene;
+  expect(lines.filter(({ look }) => look === 'dashed').map(({ style }) => style.label)).toEqual([
+    '200k window',
+  ]);
+});
+
 it('subagent-cost stops drawing the calls of a subagent that crashes', () => {
   const session = openSession(scenarioOf('subagent-cost'));
   atOnce(session.seek(22.5));

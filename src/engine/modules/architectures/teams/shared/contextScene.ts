@@ -2,7 +2,7 @@
  * Each agent's context as a row of bars, whose area is the tokens that it reads. The axes are in calls and tokens. The
  * previous task stays in sight, faintly, while the present one is drawn over it.
  */
-import { formatMoney, formatNumber } from '../../../../contract/format.ts';
+import { formatMoney } from '../../../../contract/format.ts';
 import type { Host } from '../../../../contract/host.ts';
 import type { PlotFlow, PlotLine, PlotPosition, PlotScene, SceneStyle } from '../../../../contract/scene.ts';
 import { counted } from '../../../../contract/wording.ts';
@@ -21,7 +21,7 @@ const EXTRA_REREAD: SceneStyle = { label: 'Extra calls', colour: 'ochre', pale: 
 const EXTRA_NEW: SceneStyle = { label: '', colour: 'ochre' };
 const WORKER: SceneStyle = { label: '', colour: 'blue' };
 const LEAD: SceneStyle = { label: '', colour: 'ink' };
-const WINDOW: SceneStyle = { label: '', colour: 'ink' };
+const WINDOW: SceneStyle = { label: `${WINDOW_TOKENS / 1000}k window`, colour: 'ink' };
 const LINK: SceneStyle = { label: '', colour: 'grey' };
 
 /** More extra calls than this many bars hold get wider bars. */
@@ -152,7 +152,7 @@ function describeCalls(calls: readonly Calls[], overflow?: number): Pick<Landmar
   if (calls.some(({ kind }) => kind === 'compaction'))
     return { text: 'Restarts from a summary', colour: 'ochre' };
   return overflow
-    ? { text: `${formatNumber(WINDOW_TOKENS / 1000)}k window full: call ${overflow}`, colour: 'ink' }
+    ? { text: `${WINDOW.label} full: call ${overflow}`, colour: 'ink' }
     : { text: `Context, every ${CALLS_PER_BAR} calls` };
 }
 
