@@ -65,6 +65,11 @@ function findFittingWidths(trialAt: (width: number) => Trial, widest: number): [
 const hasRandomTokens = ({ nodes }: Plan): boolean =>
   nodes.some(({ input, output }) => [input, output].some((law) => law.noise.length > 0 || law.variation));
 
+const hasAssumedTokens = ({ nodes }: Plan): boolean =>
+  nodes.some(
+    ({ written }) => !written.tool && written.assumed?.some((one) => one === 'input' || one === 'output'),
+  );
+
 /** For values that have a context window. */
 export function findOverflow(plan: Plan, values: Values): SizeLimit {
   const widest = usesWidth(plan) ? Math.min(MAX_WIDTH, maxWidth(plan)) : 1;
@@ -95,5 +100,6 @@ export function findOverflow(plan: Plan, values: Values): SizeLimit {
   }
   if (below) return { text: below, works: [first, MAX_WIDTH] };
   const range = widest > 1 ? ` up to width ${widest}` : '';
-  return { text: `Calls fit the context window${range}, in ${TRIAL_RUNS} trial runs`, works: [1, MAX_WIDTH] };
+  const basis = hasAssumedTokens(plan) ? 'but their tokens are assumed' : `in ${TRIAL_RUNS} trial runs`;
+  return { text: `Calls fit the context window${range}, ${basis}`, works: [1, MAX_WIDTH] };
 }

@@ -56,6 +56,11 @@ const divided = (total: number, output: number): WorkflowNode => ({
 it.each<[Workflow, number[], string]>([
   [reports(), [1, 39], 'From width 40 on, Writer overflows the context window'],
   [reports({ output: 100 }), [1, 256], 'Calls fit the context window up to width 256, in 60 trial runs'],
+  [
+    reports({ output: 100, assumed: ['output'] }),
+    [1, 256],
+    'Calls fit the context window up to width 256, but their tokens are assumed',
+  ],
   [reports(divided(1e6, 100)), [6, 256], 'Below width 6, Worker overflows the context window'],
   // 7,000,000 ÷ 36 + 5,000 is the first to fit, so no power of two does.
   [
