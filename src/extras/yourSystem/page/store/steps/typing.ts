@@ -117,7 +117,7 @@ export function parseTime(
 
 /** What parts a median from its 95th percentile, as in "6 min, p95 25 min" or "6 min (95th percentile: 25 min)". */
 const BEFORE_P95 =
-  /[ ,;(/]*(?:with (?:an? )?|and )?(?:p ?95|95th(?: percentile)?)(?!\d)(?: of| is| ?[:=])? ?/i;
+  /[ ,;(/]{0,4}(?:with (?:an? )?|and )?(?:p ?95|95th(?: percentile)?)(?!\d)(?: of| is| ?[:=])? ?/i;
 const BEFORE_MEDIAN = /^(?:median|p ?50)(?: of| is| ?[:=])? ?|(?: median)$/i;
 
 /** Reads a step's time, which may also be "6 min, p95 25 min". A number without a unit takes that of the other. */
