@@ -52,7 +52,7 @@ export function builtInItems(catalog: readonly FamilyDescription[] = []): Search
       title: 'Overview',
       description: 'When more agents help, when they level off and when they hurt, and why.',
       keywords:
-        'when do agent systems work, when and why multi-agent systems scale, summary, new here, begin',
+        'when do more agents help, when do agent systems work, when and why multi-agent systems scale, summary, new here, begin',
       target: 'overview',
     },
     {
