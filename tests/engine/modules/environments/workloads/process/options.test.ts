@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest';
 import type { Command } from '../../../../../../src/engine/contract/command.ts';
 import { readProcess, writeProcess } from '../../../../../../src/engine/contract/processSteps.ts';
 import { verdictOf } from '../../../../../../src/engine/kernel/outcome.ts';
+import { listWarnings } from '../../../../../../src/engine/kernel/warnings.ts';
 import { openWorld } from '../../../../../../src/engine/open.ts';
 import { expectBinomial } from '../../../../../helpers/layers.ts';
 import { run, scenarioOf } from './helpers.ts';
@@ -316,13 +317,19 @@ describe('a start that each agent pays', () => {
   });
 });
 
-it.each([
-  [120, 'is 120 s; expected at least its median of 360 s'],
-  [72_000, 'is 20 h; expected at most 100 times its median of 360 s'],
-])('refuses a 95th percentile of %i s', (p95Seconds1, problem) => {
-  expect(() => run(2, { name1: 'Code', seconds1: 360, p95Seconds1 }, 1)).toThrow(
-    `environment.p95Seconds1: the 95th percentile of “Code” ${problem}`,
+it('refuses a 95th percentile below the median', () => {
+  expect(() => run(2, { name1: 'Code', seconds1: 360, p95Seconds1: 120 }, 1)).toThrow(
+    'environment.p95Seconds1: the 95th percentile of “Code” is 120 s; expected at least its median of 360 s',
   );
+});
+
+it('warns of a 95th percentile of over 100 medians', () => {
+  const warningsAt = (p95Seconds1: number) =>
+    listWarnings(openWorld(scenarioOf(2, { name1: 'Code', seconds1: 360, p95Seconds1 }))).map(
+      ({ text }) => text,
+    );
+  expect(warningsAt(36_000)).toEqual([]);
+  expect(warningsAt(72_000).join()).toContain('“Code” is over 100 times its median');
 });
 
 it('opens a long run of log-normal times at its steady output', () => {
