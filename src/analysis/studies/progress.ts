@@ -116,7 +116,7 @@ export class Progress {
     let bestRank = Infinity;
     this.cellProgress.forEach((progress, cell) => {
       if (progress.unassigned.length === 0 && (isFullyScheduled(progress) || this.isHeldBack(cell))) return;
-      if (isFirstSeedOnly && nextSeedIndex(progress) > 0) return;
+      if (isFirstSeedOnly && !isFirstSeedWaiting(progress)) return;
       const rank = this.rank(cell, selection);
       if (rank >= bestRank) return;
       bestRank = rank;
@@ -129,7 +129,10 @@ export class Progress {
       progress.scheduled = progress.stages.find((stage) => stage > from) ?? from;
       for (let i = from; i < progress.scheduled; i++) progress.unassigned.push(i);
     }
-    const taken = progress.unassigned.splice(0, maxRuns);
+    const { unassigned } = progress;
+    const taken = isFirstSeedOnly
+      ? unassigned.splice(unassigned.indexOf(0), 1)
+      : unassigned.splice(0, maxRuns);
     return { cell: best, seeds: taken.map((i) => progress.seeds[i]) };
   }
 
@@ -280,6 +283,10 @@ export class Progress {
 }
 
 const isFullyScheduled = ({ scheduled, seeds }: CellProgress): boolean => scheduled >= seeds.length;
+
+/** Threads give back their unfinished runs in any order, so the first seed need not be the next. */
+const isFirstSeedWaiting = ({ unassigned, scheduled }: CellProgress): boolean =>
+  scheduled === 0 || unassigned.includes(0);
 
 /** The index into `seeds` of the cell's next run. */
 const nextSeedIndex = ({ unassigned, scheduled }: CellProgress): number => unassigned[0] ?? scheduled;

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { expect, test } from 'vitest';
 import { runStudy } from '../../../src/analysis/studies/runStudy.ts';
 import { Progress } from '../../../src/analysis/studies/progress.ts';
@@ -58,6 +59,34 @@ test('a provisional pass reports one seed of every point first and changes no ro
   });
   expect(seeds).toEqual([1, 1, 1, 1, 6, 6, 6, 6]);
   expect(progress.rows()).toEqual((await runStudy(study, [new Thread()])).rows());
+});
+
+test('the first seed is run after an abort at which several threads had unfinished runs', async () => {
+  const study = { ...gossip, vary: { agents: [8] }, designs: { gossip: gossip.designs.gossip } };
+  const stop = new AbortController();
+  const slowThread = () =>
+    Object.assign(new Thread(), {
+      async work(): Promise<Row[]> {
+        await setImmediate();
+        stop.abort();
+        return [];
+      },
+    });
+  const known = await runStudy(study, [slowThread(), slowThread()], {
+    provisional: true,
+    signal: stop.signal,
+  });
+  const points: Point[] = [];
+  await runStudy(study, [new Thread()], {
+    known,
+    provisional: true,
+    isFirstSeedOnly: true,
+    onPoint: (point) => points.push(point),
+  });
+  expect(stages(points)).toEqual(['gossip 8: 1']);
+  expect(known.rows()).toHaveLength(1);
+  await runStudy(study, [new Thread()], { known });
+  expect(known.rows()).toEqual((await runStudy(study, [new Thread()])).rows());
 });
 
 test('a run that spans several slices is resumed, not restarted', async () => {
