@@ -17,6 +17,8 @@ export interface Unserved {
   result?: Achieved;
   /** Present if the result is only a lower bound, as a clause that says why. */
   lowerBound?: string;
+  /** The same for a ratio that divides by a lower bound. */
+  upperBound?: string;
 }
 
 /** The main result of a scenario, in which more is better. */
@@ -26,8 +28,13 @@ interface Achieved {
   isPercent: boolean;
 }
 
-/** Declares that a metric is such a result. */
-interface HeldAgainst extends LeftOut {
+/** What a metric or a ratio of two leaves out. With `isDivisor`, the lower bound is the ratio's denominator. */
+export interface LeftOutOfRatio extends LeftOut {
+  lowerBound?: LeftOut['lowerBound'] & { isDivisor?: true };
+}
+
+/** Declares that a metric is a scenario's main result. */
+interface HeldAgainst extends LeftOutOfRatio {
   result?: Omit<Achieved, 'value'>;
 }
 
@@ -55,7 +62,11 @@ export function readLeftOut(
     return { percent: 0, clause, result: { ...result, value: Number.isNaN(value) ? -Infinity : value } };
   const percent = isServed ? 100 - value : value;
   if (lowerBound && (read(lowerBound.metric) ?? 0) > 0)
-    return { percent: percent || 0, clause, lowerBound: lowerBound.reason };
+    return {
+      percent: percent || 0,
+      clause,
+      [lowerBound.isDivisor ? 'upperBound' : 'lowerBound']: lowerBound.reason,
+    };
   return percent > 0 ? { percent, clause } : undefined;
 }
 
@@ -67,14 +78,19 @@ export const percentLeftOut = ({ leftOut }: Served): number => leftOut?.percent 
 
 export const isLowerBound = ({ leftOut }: Served): boolean => leftOut?.lowerBound !== undefined;
 
-/** "≥ 4.3¢" for a lower bound, and otherwise the figure as it is. */
-export const markBound = (figure: string, result: Served): string =>
-  isLowerBound(result) ? `≥\u00a0${figure}` : figure;
+export const isUpperBound = ({ leftOut }: Served): boolean => leftOut?.upperBound !== undefined;
 
-/** "only a lower bound, because a reply’s price is not known", for the first result that is one. */
+export const isBound = (result: Served): boolean => isLowerBound(result) || isUpperBound(result);
+
+/** "≥ 4.3¢" for a lower bound, "≤ 12" for an upper one, and otherwise the figure as it is. */
+export const markBound = (figure: string, result: Served): string =>
+  isBound(result) ? `${isLowerBound(result) ? '≥' : '≤'}\u00a0${figure}` : figure;
+
+/** "only a lower bound, because a reply’s price is not known", for the first result that is a bound. */
 export function wordBound(...results: readonly Served[]): string | undefined {
-  const reason = results.find(isLowerBound)?.leftOut?.lowerBound;
-  return reason && `only a lower bound, because ${reason}`;
+  const { lowerBound, upperBound } = results.find(isBound)?.leftOut ?? {};
+  if (upperBound) return `only an upper bound, because ${upperBound}`;
+  return lowerBound && `only a lower bound, because ${lowerBound}`;
 }
 
 /** Whether the first serves clearly less, or has a clearly lower result, and so cannot be ahead of the second. */

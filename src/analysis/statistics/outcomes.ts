@@ -1,6 +1,6 @@
 /** Compares the results of designs. No lead rests on work that a result leaves out. */
 import { difference, meanOf } from './interval.ts';
-import { isLowerBound, type Served, servesLess, serveUnequally } from './leftOut.ts';
+import { isBound, isLowerBound, isUpperBound, type Served, servesLess, serveUnequally } from './leftOut.ts';
 import { defaultMargin, isLead, RELATIVE_MARGIN, type Relation, relateAmong } from './relation.ts';
 
 /**
@@ -45,17 +45,25 @@ function relateOutcomes(a: Outcomes, b: Outcomes, rules: Tolerance): Relation {
   return isLead(relation) && gap.mean * (meanOf(a) - meanOf(b)) <= 0 ? 'unknown' : relation;
 }
 
-/** Why two results neither tie nor are merely close: they serve unequal shares, or one is only a lower bound. */
+/** Why two results neither tie nor are merely close: they serve unequal shares, or one is only a bound. */
 export type Imbalance = 'unequal' | 'bound';
 
 export function findImbalance(...results: readonly Served[]): Imbalance | undefined {
   if (serveUnequally(...results)) return 'unequal';
-  return results.some(isLowerBound) ? 'bound' : undefined;
+  return results.some(isBound) ? 'bound' : undefined;
 }
 
-/** Whether a better mean would count. It does not if that design serves clearly less, or if the lower mean is only a bound. */
+/** Whether the true values could be in the other order than the means. */
+const mayBeReversed = (lower: Served, higher: Served): boolean => isLowerBound(lower) || isUpperBound(higher);
+
+/** Whether a better mean would count. It does not if that design serves clearly less, or if a bound could explain the gap. */
 export const mayLead = (leader: Served, rival: Served, better: Direction): boolean =>
-  !servesLess(leader, rival) && !isLowerBound(better === 'less' ? leader : rival);
+  !servesLess(leader, rival) &&
+  !(better === 'less' ? mayBeReversed(leader, rival) : mayBeReversed(rival, leader));
+
+/** The results that may stand first in a list, since no other serves clearly more. */
+export const listContenders = <T extends Served>(results: readonly T[]): T[] =>
+  results.filter((result) => !results.some((other) => servesLess(result, other)));
 
 /** "ahead" means that the first is better. A lead or a tie that left-out work could explain is "unknown". */
 export function compareOutcomes(a: Result, b: Result, rules: Tolerance & { better: Direction }): Relation {
@@ -72,6 +80,6 @@ export function compareOutcomes(a: Result, b: Result, rules: Tolerance & { bette
  */
 export function compareMeans(a: Served, b: Served, gap: number, better: Direction): number {
   if (serveUnequally(a, b)) return servesLess(a, b) ? -1 : 1;
-  if (isLowerBound(gap < 0 ? a : b)) return 0;
+  if (gap < 0 ? mayBeReversed(a, b) : mayBeReversed(b, a)) return 0;
   return better === 'more' ? gap : -gap;
 }

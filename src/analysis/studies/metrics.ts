@@ -1,6 +1,6 @@
 /** Lists the metrics that a study can measure, resolves their names, and reads them from a run. */
 import type { catalog } from '../../engine/catalog.ts';
-import type { LeftOut, MetricInfo } from '../../engine/contract/frame.ts';
+import type { MetricInfo } from '../../engine/contract/frame.ts';
 import type { Environment } from '../../engine/contract/environment.ts';
 import { describeMetricAt } from '../../engine/contract/metric.ts';
 import type { Module } from '../../engine/contract/module.ts';
@@ -9,6 +9,7 @@ import type { World } from '../../engine/kernel/world.ts';
 import { metrics } from '../../engine/modules/metrics/index.ts';
 import { type Choice, type Scenario, several, single } from '../../engine/contract/scenario.ts';
 import { type Resumable, resultOf } from '../../engine/contract/resumable.ts';
+import type { LeftOutOfRatio } from '../statistics/leftOut.ts';
 import { messageCounts } from './messageCounts.ts';
 import { resolveModule } from '../../engine/programs.ts';
 
@@ -91,15 +92,15 @@ export function* readMetrics(
 }
 
 /** What a metric, or else the denominator of a ratio, leaves out. Undefined unless `all` has the metric with that share. */
-export function findLeftOut(name: string, all: ReadonlyMap<string, Measure>): LeftOut | undefined {
+export function findLeftOut(name: string, all: ReadonlyMap<string, Measure>): LeftOutOfRatio | undefined {
   const ids = [...all.keys()];
-  const [own, below] = termsOf(name).map((term) =>
-    hasMetric(term, ids) ? all.get(resolveMetricId(term, ids))?.leavesOut : undefined,
-  );
-  // Dividing by a lower bound gives no lower bound.
-  return [own, below?.lowerBound ? { ...below, lowerBound: undefined } : below].find(
-    (one) => one && all.has(one.metric),
-  );
+  const [own, below] = termsOf(name).map((term) => {
+    const declared = hasMetric(term, ids) ? all.get(resolveMetricId(term, ids))?.leavesOut : undefined;
+    return declared && all.has(declared.metric) ? declared : undefined;
+  });
+  return below?.lowerBound
+    ? { ...(own ?? below), lowerBound: { ...below.lowerBound, isDivisor: true } }
+    : (own ?? below);
 }
 
 /** The direction that a metric declares to be better in all of these scenarios. A ratio of two metrics has none. */

@@ -23,7 +23,7 @@ import { Warnings } from './warnings.ts';
 import { resolveModule } from '../../engine/programs.ts';
 import {
   describeLeftOut,
-  isLowerBound,
+  isBound,
   type Served,
   type Unserved,
   wordBound,
@@ -53,7 +53,7 @@ export interface CompareOptions
 export interface Comparison {
   /** The mean of each design, with its 95% confidence interval. */
   means: Readonly<Record<string, Estimate>>;
-  /** By design, the percentage of the work that its mean leaves out, and what befell it. It has `lowerBound` if the mean is only one. */
+  /** By design, the percentage of the work that its mean leaves out, and what befell it. It has `lowerBound` or `upperBound` if the mean is only one. */
   leftOut?: Readonly<Partial<Record<string, Unserved>>>;
   /** Second design minus first, paired by seed. */
   difference: Estimate;
@@ -63,7 +63,7 @@ export interface Comparison {
   better?: 'more' | 'less';
   /**
    * With `within`: the share of sampled settings in which the second design is better, or without `better`, higher.
-   * A setting does not count if the design that is ahead there serves clearly less, or has only a lower bound. Absent, as `effects` is, if none
+   * A setting does not count if the design that is ahead there serves clearly less, or has only a bound. Absent, as `effects` is, if none
    * counts or some of their runs have no value.
    */
   holds?: Holds;
@@ -181,7 +181,7 @@ export async function compare(options: CompareOptions): Promise<Comparison> {
     warnings.add(`Some runs within the ranges have no value for ${measure}, so the ranges were not judged.`);
   else if (unfair > 0)
     warnings.add(
-      `In ${unfair} of ${settings} sampled settings, the design that is ahead serves clearly less of the work${served.some(isLowerBound) ? ' or has only a lower bound' : ''}, so they have no winner.`,
+      `In ${unfair} of ${settings} sampled settings, the design that is ahead serves clearly less of the work${served.some(isBound) ? ' or has only a bound' : ''}, so they have no winner.`,
     );
   return withWarnings({ ...comparison, ...sensitivity });
 }
@@ -198,7 +198,7 @@ export function describeFailures(
   }));
   const failures = describeLeftOut([first, second]);
   const verdict = leadsByFailing([first, second], better ?? 'more') ? ', so neither design wins' : '';
-  const bounded = [first, second].filter(isLowerBound).map(({ name }) => name);
+  const bounded = [first, second].filter(isBound).map(({ name }) => name);
   const bound = wordBound(first, second);
   const sentences = [
     failures && `${failures}. Only the rest counts in ${measure}`,

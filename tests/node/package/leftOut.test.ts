@@ -138,6 +138,24 @@ describe('a debate’s cost', () => {
     expect((await compareWith(2)).holds?.share).toBe(1);
   });
 
+  // The time leaves out work of its own, and the success does not.
+  it.each(['environment.success', 'environment.seconds'])('gives no lead in %s per cent', async (metric) => {
+    const measure = `${metric}/${COST}`;
+    const { means, holds, warnings } = await compare({
+      ...options,
+      measure,
+      better: 'more',
+      designs: { debate: {}, vote: { 'architecture.strategy': 'vote', agents: 20 } },
+      within: { 'environment.price': [1, 2] },
+      settings: 3,
+    });
+    expect(means.debate.mean).toBeGreaterThan(2 * means.vote.mean);
+    expect(holds).toBeUndefined();
+    expect(warnings?.[0]).toMatch(/^For "debate", .* is only an upper bound, .* so neither design wins\.$/);
+    const { header, rows } = await study({ ...options, measure: [measure] });
+    expect(summarizeStudy(header.study, rows, new Map())).toMatch(/only an upper bound[^]*≤\s\d/);
+  });
+
   it('is marked in a study and a run', async () => {
     const { header, rows } = await study(options);
     expect(summarizeStudy(header.study, rows, new Map())).toMatch(/only a lower bound[^]*≥\s\d/);
