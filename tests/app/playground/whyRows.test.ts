@@ -143,6 +143,20 @@ it('draws a negative amount to the left of zero', () => {
   ]);
 });
 
+it('tabulates which means are only a lower bound, if any is', () => {
+  const bound = { ...bad, leftOut: { percent: 0, clause: 'are open', lowerBound: 'a price is not known' } };
+  const lastCells = (now: Trial) =>
+    tabulateRows(rowsOf(good, now, [tried('Debate', now, good)], listCauseRows), setup).map((row) =>
+      row.slice(9),
+    );
+  expect(lastCells(bound)).toEqual([
+    ['Only a lower bound', 'Only a lower bound if undone'],
+    [false, undefined],
+    [true, false],
+  ]);
+  expect(lastCells(bad).flat()).toEqual([]);
+});
+
 it('tabulates the figure of an unclear change, which the panel leaves out', () => {
   const rows = rowsOf(good, bad, [idle, tried('Liars', bad, good)], listCauseRows);
   const [header, , , , skew] = tabulateRows(rows, setup);

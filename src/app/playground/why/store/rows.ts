@@ -8,6 +8,7 @@ import { countFinished, isComplete, type Trial, type TrialSetup } from '../../..
 import type { CsvCell } from '../../../../input/csv.ts';
 import { formatMean } from '../../scaling/draw/curveMarks.ts';
 import {
+  isLowerBound,
   markBound,
   needsLeftOut,
   noteLeftOut,
@@ -182,6 +183,9 @@ export function nameRemedyBasis({ basis, reference }: TrialRow, setup: Measured)
 /** The rows with their unrounded figures. A change's mean is that of the change alone. A mean is over the runs that have a result. */
 export function tabulateRows(rows: readonly TrialRow[], { measure: { label, unit } }: Measured): CsvCell[][] {
   const measure = `Simulated mean: ${label}${unit ? ` (${unit})` : ''}`;
+  const boundsOf = ({ trial, undone }: Pick<TrialRow, 'trial' | 'undone'>): (boolean | undefined)[] =>
+    [trial, undone].map((one) => one && isLowerBound(one));
+  const hasBounds = rows.flatMap(boundsOf).includes(true);
   return [
     [
       'Row',
@@ -193,6 +197,7 @@ export function tabulateRows(rows: readonly TrialRow[], { measure: { label, unit
       'Clear effect',
       'Price',
       'Design',
+      ...(hasBounds ? ['Only a lower bound', 'Only a lower bound if undone'] : []),
     ],
     ...rows.map(({ role, label: setting, trial, undone, isClear, price, design }) => [
       role,
@@ -204,6 +209,7 @@ export function tabulateRows(rows: readonly TrialRow[], { measure: { label, unit
       isClear,
       price,
       design,
+      ...(hasBounds ? boundsOf({ trial, undone }) : []),
     ]),
   ];
 }
