@@ -69,3 +69,35 @@ it.each([
     expect(headline?.text).toContain('From width 40 on, Writer overflows the context window.');
   },
 );
+
+it.each([
+  [
+    8,
+    2000,
+    /^At every width, some call overflows the context window\. At 8 copies, the success is 0% for both\.$/,
+  ],
+  [
+    8,
+    20_000,
+    /^From width 4 on, Writer overflows the context window\. At 8 copies, the success is 0% for both\.$/,
+  ],
+  [2, 20_000, / tie from 1 to 2 copies\. .* From width 4 on, Writer overflows/],
+])(
+  'calls it no tie where two workflows overflow, at width %i with %i tokens',
+  async (width, contextTokens, text) => {
+    const [scenario, other] = [5000, 5100].map((output) => {
+      const workflow = workflowOf({
+        Worker: { copies: 'width', accuracy: 1, output, seconds: 2, next: to('Writer') },
+        Writer: { input: { base: 1000, per: { 'Worker.output': 1 } }, output: 300, seconds: 1 },
+      });
+      return scenarioOf(workflow, width, { contextTokens });
+    });
+    const document: PlaygroundDocument = {
+      scenario,
+      commands: [],
+      pinned: [{ scenario: other, commands: [] }],
+      view: { scaling: { from: 1, to: 8, steps: 4, seeds: 2 } },
+    };
+    expect((await stateSettings(runnerFor(document), document, 100))?.text).toMatch(text);
+  },
+);

@@ -49,6 +49,10 @@ export interface ClearLead {
 
 export type Contest = Draw | Crossing | ClearLead;
 
+/** Whether a declared limit makes runs of every design fail at this value of the axis. */
+export const allExceedLimits = (designs: readonly Design[], at: number): boolean =>
+  designs.every(({ sizeLimit }) => sizeLimit?.isExceededAt(at));
+
 const hasLowerBound = (pair: readonly Design[]): boolean =>
   pair.some(({ samples }) => samples.some(isLowerBound));
 
@@ -111,7 +115,13 @@ export function findContest({ sizes, rules }: Facts, pair: readonly Design[]): C
   const [wins, losses] = [listWins(a, b), listWins(b, a)];
   // A tie at the few sizes without a lower bound would be taken for the verdict on the designs.
   if (wins.length === 0 && hasLowerBound(pair)) return undefined;
-  if (wins.length === 0) return { kind: classifyDraw(pair, shared, rules), pair, shared };
+  if (wins.length === 0) {
+    // Two designs that fail do not tie.
+    const working = shared.filter((at) => !allExceedLimits(pair, at));
+    return working.length > 0
+      ? { kind: classifyDraw(pair, working, rules), pair, shared: working }
+      : undefined;
+  }
   if (losses.length > 0) return { kind: 'crossing', pair: [a, b], wins, losses };
   return measureLead([a, b], wins, shared, rules);
 }

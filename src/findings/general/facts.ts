@@ -34,8 +34,8 @@ export interface Design extends Line {
   lacks?: readonly Lack[];
   /** The values of the axis at which it was stopped as unsafe or diverging, and whether only in some runs at the visitor's. */
   violations?: { sizes: readonly number[]; isPartial: boolean };
-  /** What its modules say about the sizes at which its runs fail, and whether the visitor's is one of them. */
-  sizeLimit?: { text: string; isExceeded: boolean };
+  /** What its modules say about the sizes at which its runs fail, and whether a value of the axis is one of them. */
+  sizeLimit?: { text: string; isExceededAt(at: number): boolean };
   /** Its number of agents, if its topology has rounded the visitor's. */
   ranWith?: number;
   /** In the unit of the facts' `cost`. */

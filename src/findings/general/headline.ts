@@ -1,5 +1,5 @@
 /** The headline of any comparison: who wins where, and what more agents do. It gives no cause. */
-import { cross, mean } from 'd3';
+import { cross, groups, mean } from 'd3';
 import { type DesignResult, plainText, say, type Wording } from '../../content/examples/finding.ts';
 import { gains } from '../../content/examples/lines.ts';
 import { meanAt, resultAt } from '../curves/reading.ts';
@@ -7,7 +7,7 @@ import { readFinding } from '../finding.ts';
 import { isBetter } from '../judge.ts';
 import { nameMeasure } from '../phrases.ts';
 import { findShapeOfRuns, MAX_SETBACK } from '../shape.ts';
-import { type Contest, findContest } from './contest.ts';
+import { allExceedLimits, type Contest, findContest } from './contest.ts';
 import { wordContest } from './contestWords.ts';
 import { type Design, type Facts, lackAt } from './facts.ts';
 import { nameDesign, wordPlace } from './names.ts';
@@ -15,7 +15,7 @@ import { rangeOf, wordIdleAxis, wordTrend, wordTrends } from './trend.ts';
 import {
   wordEnd,
   wordFailures,
-  wordFaults,
+  wordFigures,
   wordHiddenPrice,
   wordIgnoredLies,
   wordLack,
@@ -151,6 +151,16 @@ function withoutRepeatedNames(facts: Facts, earlier: Wording): Facts {
   return isNamed ? { ...facts, topic: { ...topic, shortName: 'this figure' } } : facts;
 }
 
+/** For two designs whose runs fail at the visitor's size: why, their figures, and a lead if one has it somewhere. */
+function wordExceeded(facts: Facts, pair: readonly Design[], contest?: Contest): Wording {
+  const limits = groups(pair, ({ sizeLimit }) => sizeLimit?.text).map(([, alike]) =>
+    wordSizeLimit(facts, alike),
+  );
+  const lead = (contest?.kind === 'lead' || contest?.kind === 'crossing') && wordContest(facts, contest);
+  const hasFigures = pair.every((design) => meanAt(design, facts.at) !== undefined);
+  return join(dropEmpty([...limits, lead, hasFigures && wordFigures(facts, pair)]).slice(0, MAX_SENTENCES));
+}
+
 export function wordGeneral(facts: Facts): GeneralHeadline {
   const ranked = rankDesigns(facts);
   const compared = chooseCompared(facts, ranked);
@@ -168,8 +178,10 @@ export function wordGeneral(facts: Facts): GeneralHeadline {
       : [say`Too few points for a curve.`];
     return { wording: join(sentences), compared };
   }
+  if (!failure && compared.length > 1 && allExceedLimits(compared, facts.at))
+    return { wording: wordExceeded(facts, compared, contest), compared, contest };
   const idleAxis = wordIdleAxis(facts, compared);
-  const figures = failure ? undefined : wordFaults(facts, compared);
+  const figures = !failure && facts.addedFaults?.length ? wordFigures(facts, compared) : undefined;
   // Beside two figures, that neither design is ahead would read as a contradiction.
   const isStated = contest && (!figures || contest.kind === 'lead' || contest.kind === 'crossing');
   const bound = wordLowerBound(facts, compared);

@@ -121,15 +121,14 @@ function escapesLies({ catalog, variants }: ScalingSetup, variant: PlannedVarian
   return ignores(variant) && !variants.every(ignores);
 }
 
-function readSizeLimit(
-  { axis }: ScalingSetup,
-  { plan, scenario }: PlannedVariant,
-  at: number,
-): Design['sizeLimit'] {
+function readSizeLimit({ axis }: ScalingSetup, { plan, scenario }: PlannedVariant): Design['sizeLimit'] {
   if (!plan.sizeLimit) return undefined;
   const { text, works } = plan.sizeLimit;
-  const agents = axis.path === 'agents' ? at : scenario.agents;
-  return { text, isExceeded: works.length === 0 || agents < works[0] || agents > works[1] };
+  function isExceededAt(at: number): boolean {
+    const agents = axis.path === 'agents' ? at : scenario.agents;
+    return works.length === 0 || agents < works[0] || agents > works[1];
+  }
+  return { text, isExceededAt };
 }
 
 function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Design {
@@ -144,7 +143,7 @@ function readDesign(setup: ScalingSetup, curve: SimulatedCurve, at: number): Des
     ...lineOf(setup, curve),
     ...readName(curve),
     lacks: readLacks(setup, curve),
-    sizeLimit: readSizeLimit(setup, variant, at),
+    sizeLimit: readSizeLimit(setup, variant),
     violations: { sizes: violated, isPartial: sample?.violated !== sample?.outcomes.length },
     cost: priced?.cost,
     leftOutOfCost: priced?.leftOut,

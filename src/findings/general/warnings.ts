@@ -42,9 +42,9 @@ export function wordViolation(facts: Facts): Wording | undefined {
 }
 
 /** The sizes at which a declared limit makes runs fail. Of several limits, one that is exceeded now comes first. */
-export function wordSizeLimit(facts: Facts): Wording | undefined {
-  const limits = facts.designs.flatMap(({ sizeLimit }) => sizeLimit ?? []);
-  const limit = limits.find(({ isExceeded }) => isExceeded) ?? limits.at(0);
+export function wordSizeLimit(facts: Facts, among = facts.designs): Wording | undefined {
+  const limits = among.flatMap(({ sizeLimit }) => sizeLimit ?? []);
+  const limit = limits.find((one) => one.isExceededAt(facts.at)) ?? limits.at(0);
   if (!limit) return undefined;
   const affected = facts.designs.filter(({ sizeLimit }) => sizeLimit?.text === limit.text);
   return say`${limit.text}${wordAffected(facts, affected)}.`;
@@ -160,10 +160,9 @@ export function wordHiddenPrice(facts: Facts, designs: readonly Design[]): Wordi
   return say`${place} the ${inSentence(cost.label)} is ${listFigures(designs, prices)}.`;
 }
 
-/** The results at the visitor's size, with the faults that the visitor has added. Undefined without such faults. */
-export function wordFaults(facts: Facts, designs: readonly Design[]): Wording | undefined {
+/** The results at the visitor's size, with any faults that the visitor has added. */
+export function wordFigures(facts: Facts, designs: readonly Design[]): Wording {
   const { topic, at, addedFaults } = facts;
-  if (!addedFaults?.length) return undefined;
   const means = designs.map((design) => meanAt(design, at) ?? NaN);
   const figures = means.map((mean) => roughen(topic).format(mean, means));
   const isShared = designs.length > 1 && figures[0] === figures[1];
