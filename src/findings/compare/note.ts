@@ -1,5 +1,6 @@
 /** The sentences under a list: what to know about its order, and what was tuned. */
 import { extent } from 'd3';
+import { findImbalance } from '../../analysis/statistics/outcomes.ts';
 import { inSentence } from '../../analysis/studies/sweep/format.ts';
 import { listOf } from '../../content/examples/resultPhrases.ts';
 import { withRowsOf } from '../../document/comparison.ts';
@@ -61,7 +62,7 @@ function noteBargain({ rules, price }: Ranking, tied: readonly NotedRow[]): stri
   const sign = rules.better === 'more' ? -1 : 1;
   const cheapest = tied.at(0);
   const best = tied.toSorted((a, b) => sign * ((a.mean ?? 0) - (b.mean ?? 0))).at(0);
-  if (!price || !best?.price || !cheapest?.price) return undefined;
+  if (!price || !best?.price || !cheapest?.price || findImbalance(best, cheapest)) return undefined;
   const share = cheapest.price / best.price;
   if (share > MAX_PRICE_SHARE) return undefined;
   const percent = share < 0.005 ? 'under 1%' : `${Math.round(100 * share)}%`;

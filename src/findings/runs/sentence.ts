@@ -4,7 +4,7 @@
  */
 import { greatest } from 'd3';
 import { exampleOf, originalOf } from '../../document/links/exampleLink.ts';
-import { compareOutcomes } from '../../analysis/statistics/outcomes.ts';
+import { compareOutcomes, findImbalance } from '../../analysis/statistics/outcomes.ts';
 import { asClause } from '../../analysis/studies/sweep/format.ts';
 import type { PlaygroundDocument } from '../../content/schema/document.ts';
 import type { Conclusion, Reading, ResultStatement } from '../../content/examples/answer.ts';
@@ -33,7 +33,6 @@ import {
   markBound,
   percentLeftOut,
   type Served,
-  serveUnequally,
 } from '../../analysis/statistics/leftOut.ts';
 
 interface Evidence {
@@ -188,7 +187,7 @@ function readFailures(
   const named = figures.map(({ run, leftOut }) => ({ leftOut, name: `“${labels[run]}”` }));
   const share = results[0].describe(chart)?.leavesOut?.metric;
   const clause = quoted.some((one) => one.chart === share) ? undefined : describeLeftOut(named);
-  return { text: clause && `${clause}.`, areUnequal: serveUnequally(...figures) };
+  return { text: clause && `${clause}.`, areUnequal: findImbalance(...figures) === 'unequal' };
 }
 
 /**

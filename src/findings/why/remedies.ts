@@ -1,7 +1,7 @@
 /** Runs the trials that show what would improve the present result. */
 import { greatest, sort } from 'd3';
 import { meanOf } from '../../analysis/statistics/interval.ts';
-import { percentLeftOut, servesLess } from '../../analysis/statistics/leftOut.ts';
+import { percentLeftOut } from '../../analysis/statistics/leftOut.ts';
 import { compareMeans, mayLead } from '../../analysis/statistics/outcomes.ts';
 import type { Scenario } from '../../engine/contract/scenario.ts';
 import { undoChanges } from '../../document/changes.ts';
@@ -149,7 +149,8 @@ async function prepareTester(
   const now = isComplete(usual) ? usual : ((await run(present, moreSeeds)) ?? usual);
 
   async function helps(scenario: Scenario, trial: Trial): Promise<boolean> {
-    if (countFinished(now) > 0 && servesLess(trial, now)) return false;
+    // Whatever its mean, a trial that is behind in the work that it serves is no remedy.
+    if (countFinished(now) > 0 && compareMeans(trial, now, 0, rules.better) < 0) return false;
     if (finishesMoreOften(trial, now) || servesMore(trial, now)) return true;
     if (!gainsEnough(trial, now, before, rules)) return false;
     if (leads(trial, now, rules)) return true;

@@ -1,5 +1,6 @@
 /** Compares a group of runs with the baseline group in score, cost, tokens and time, and puts the result in words. */
-import { leavesOutMuch, type Served, servesLess } from '../../../analysis/statistics/leftOut.ts';
+import { leavesOutMuch, type Served } from '../../../analysis/statistics/leftOut.ts';
+import { mayLead } from '../../../analysis/statistics/outcomes.ts';
 import { isLead, PERCENT_MARGIN, type Relation, relateAmong } from '../../../analysis/statistics/relation.ts';
 import { formatScore } from '../display.ts';
 import { type Difference, estimateDifference, type Measure, MIN_SAMPLE } from './estimates.ts';
@@ -54,7 +55,7 @@ function describeCrashes(group: RunGroup, baseline: RunGroup): string {
 /** Where lower is better, a run that broke off has no score, so the mean covers only the runs that got through. */
 function leadsByCrashing(leader: RunGroup, rival: RunGroup): boolean {
   const isLost = ({ row, score }: Run): boolean => row.failed && score === null;
-  return servesLess(losing(shareOf(leader, isLost)), losing(shareOf(rival, isLost)));
+  return !mayLead(losing(shareOf(leader, isLost)), losing(shareOf(rival, isLost)), 'less');
 }
 
 /** "2.4× the cost", by the first resource that is known. "Roughly" means that the difference may be chance. */
