@@ -39,6 +39,22 @@ const find = (selector, pattern = /(?:)/) =>
 /** @param {string} selector @param {RegExp} [pattern] */
 const click = async (selector, pattern) => (await find(selector, pattern)).click();
 
+/** Uses the lesson's picker, because after a link the page asks whose answers it holds. @param {RegExp} pattern */
+async function goToStep(pattern) {
+  const option = /** @type {HTMLOptionElement} */ (await find('[aria-label="Lesson step"] option', pattern));
+  option.selected = true;
+  option.parentElement?.dispatchEvent(new Event('change', { bubbles: true }));
+}
+
+/** Moves the slider Agents one step to the right. */
+async function addAgents() {
+  const label = await find('label', /^Agents$/);
+  const slider = await find(`[id="${label.getAttribute('for')}"]`);
+  const before = slider.ariaValueText;
+  slider.dispatchEvent(new KeyboardEvent('keydown', { key: 'ArrowRight', bubbles: true }));
+  await waitUntil(`more than ${before} agents`, () => slider.ariaValueText !== before);
+}
+
 /** @param {HTMLElement} canvas */
 function countColours(canvas) {
   if (!(canvas instanceof HTMLCanvasElement) || canvas.width === 0) return 0;
@@ -89,7 +105,7 @@ const steps = {
     await click('[role=tab]', /^Code$/);
     await find('[aria-label=Log]', /The product is 42/);
   },
-  async 'Design a team draws its team, and answers a choice'() {
+  async 'Design a team draws its team, and answers a choice and a new size'() {
     location.hash = 'playground?example=design-a-team';
     const headline = '.playground-result[data-stale=false]';
     await find(headline, /of their time to reading reports/);
@@ -97,6 +113,8 @@ const steps = {
     await click('.button-row button', /^Specialists$/);
     await find('.button-row [aria-pressed=true]', /^Specialists$/);
     await find(headline, /More agents keep solving more/);
+    await addAgents();
+    await find(headline);
     const canvas = await find('main canvas');
     await waitUntil('a picture on the canvas', () => countColours(canvas) > 10);
   },
@@ -106,6 +124,24 @@ const steps = {
     await click('[aria-label=Prediction] button');
     await click('[aria-label=Prediction] button', /^Skip to the result$/);
     await find('[aria-label=Prediction]', /(?:Correct|Answer): /);
+  },
+  async 'a class takes a vote, a guess and homework'() {
+    location.hash = 'lessons/class-1';
+    await find('.lesson-reason label', /^Vote:/);
+    (await find('.lesson-reason textarea')).focus();
+    document.execCommand('insertText', false, 'Only sometimes.');
+    await click('.lesson-next');
+    await click('[aria-label=Prediction] button');
+    await click('[aria-label=Prediction] button', /^Skip to the result$/);
+    await find('[aria-label=Prediction]', /(?:Correct|Answer): /);
+    await goToStep(/^7 of/);
+    await find('h1', /^Homework:/);
+    for (let agents = 2; agents < 5; agents++) await addAgents();
+    await click('[aria-label=Challenge] button', /^Check$/);
+    await find('[aria-label=Challenge]', /Solved\./);
+    await find('.lesson-reason label', /deadline/);
+    await goToStep(/^1 of/);
+    await find('.lesson-reason textarea', /^Only sometimes\.$/);
   },
 };
 
