@@ -91,7 +91,12 @@ async function readPresentCell(runner: HeadlineRunner, setup: ScalingSetup) {
   const first = (row * plan.columns.values.length + column) * variants.length;
   const measured = await runner.measure(plan.studies.slice(first, first + variants.length), 'point');
   const results = plan.studies.map((_, i) => (i < first ? undefined : measured.at(i - first)) ?? notMeasured);
-  return { variants, cell: readMap(plan, results).cells[row][column] };
+  // The rows also vary a kept run, so one with another value of their parameter has its own result in another row.
+  function isInRow(run: number): boolean {
+    const pinned = setup.document.pinned[run - 1];
+    return !pinned || pinned.linked === true || findRow(plan!.rows, settingsOf(catalog, pinned)) === row;
+  }
+  return { variants, isInRow, cell: readMap(plan, results).cells[row][column] };
 }
 
 /** The mean in the current run's row of the first list in Compare, if that list has the curve's measure. */
@@ -150,15 +155,16 @@ it.each(sampled(cases, ({ id, seed }) => `${id} ${seed}`, 24, 'example'))(
 
     const mapped = await readPresentCell(runner, planned);
     if (mapped) {
-      const { variants, cell } = mapped;
+      const { variants, isInRow, cell } = mapped;
+      const isInCell = (run: number) => places.at(run)?.at === places[0].at && isInRow(run);
       const runOf = (line?: number) => (line === undefined ? -1 : variants[line].index);
       for (const [line, result] of cell.results.entries()) {
         const run = runOf(line);
-        const shown = places.at(run)?.at === places[0].at ? scores.runs[run].mean : undefined;
+        const shown = isInCell(run) ? scores.runs[run].mean : undefined;
         if (shown !== undefined) expect(result?.mean, `${said} (map)`).toBeCloseTo(shown, 6);
       }
       const marked = scores.runs.findIndex(({ mark }) => mark);
-      const isOneCell = places.every(({ at }) => at === places[0].at);
+      const isOneCell = places.every((_, run) => isInCell(run));
       if (marked >= 0 && isOneCell) expect(runOf(winnerOf(cell)), `${said} (winner)`).toBe(marked);
     }
 
