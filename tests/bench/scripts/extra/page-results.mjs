@@ -29,7 +29,7 @@ await withBrowser(async (bench) => {
     const [download] = await Promise.all([page.waitForEvent('download'), page.keyboard.press('Enter')]);
     const blank = JSON.parse(readFileSync(await download.path(), 'utf8'));
     const files = Array.from({ length: STUDENTS }, (_, student) => {
-      const steps = lesson.steps.map((step) => workOf(step, student));
+      const steps = lesson.steps.map((step, i) => ({ ...blank.steps[i], ...workOf(step, student) }));
       const text = JSON.stringify({ ...blank, name: `Student ${student}`, steps });
       return { name: `${student}.json`, mimeType: 'application/json', buffer: Buffer.from(text) };
     });
