@@ -128,8 +128,9 @@ const steps = {
   async 'a class takes a vote, a guess and homework'() {
     location.hash = 'lessons/class-1';
     await find('.lesson-reason label', /^Vote:/);
-    (await find('.lesson-reason textarea')).focus();
-    document.execCommand('insertText', false, 'Only sometimes.');
+    const reason = /** @type {HTMLTextAreaElement} */ (await find('.lesson-reason textarea'));
+    reason.setRangeText('Only sometimes.');
+    reason.dispatchEvent(new Event('input', { bubbles: true }));
     await click('.lesson-next');
     await click('[aria-label=Prediction] button');
     await click('[aria-label=Prediction] button', /^Skip to the result$/);
