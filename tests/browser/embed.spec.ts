@@ -30,6 +30,8 @@ test('a lesson with a stored answer leaves its host the scroll position and the 
   const verdict = prediction.locator('.lesson-success, .lesson-outcome:not(:has(.muted)) > p').first();
   // Browsers may deny storage to a frame of another site, so this host differs only in its port.
   await openHost('lessons/gossip/1', 1100, 'localhost');
+  // A frame of another origin gets no animation frames while it is out of sight, and a click waits for two.
+  await page.locator('iframe').scrollIntoViewIfNeeded();
   await prediction.getByRole('button').first().click();
   await expect(verdict).toBeVisible();
 
