@@ -2,6 +2,7 @@
  * What a page answers, as plain data: a headline and the curve that it is read from. A scenario and Your system
  * each find their own, and the page shows both in the same way.
  */
+import type { Bound } from '../analysis/statistics/leftOut.ts';
 import type { Wording } from '../content/examples/finding.ts';
 import type { RunColour } from '../document/runColour.ts';
 
@@ -50,6 +51,8 @@ export interface CurveLine extends Named {
   undrawn?: { low: readonly number[]; high: readonly number[] };
   /** The number of runs behind each point. NaN for one that was calculated. */
   runs?: readonly number[];
+  /** For each point, which bound it is, if it is only one. */
+  bounds?: readonly (Bound | undefined)[];
   /** Drawn pale, because measurements contradict it. */
   isFaded?: boolean;
   /** The model was not fitted to what it simulates here. */
@@ -61,6 +64,7 @@ export interface CurveDot extends Named {
   x: number;
   y: number;
   readout?: string;
+  bound?: Bound;
   /** Its run's header has the readout, so the curve writes only its name. */
   isInHeader?: boolean;
 }
@@ -97,7 +101,7 @@ export type CurveLayer =
   /** A formula, for comparison. */
   | { kind: 'law'; label: string; x: readonly number[]; y: readonly number[] }
   /** A design that the user could choose instead: a thin line with its name. */
-  | { kind: 'option'; label: string; x: readonly number[]; y: readonly number[] }
+  | ({ kind: 'option' } & Pick<CurveLine, 'label' | 'x' | 'y' | 'bounds'>)
   /** A horizontal line, such as the demand. */
   | { kind: 'level'; label: string; y: number }
   /** The sizes at which some line has no point, because its runs failed or did not finish. */

@@ -6,7 +6,10 @@ import {
   labelCostAxis,
   withCosts,
 } from '../../src/analysis/studies/scaling/costCurves.ts';
+import { curveChart } from '../../src/app/playground/scaling/draw/curveChart.ts';
+import { scenarioCurves } from '../../src/app/playground/scaling/draw/scenarioCurves.ts';
 import { readFigure } from '../../src/app/playground/why/store/rows.ts';
+import { chartTable } from '../../src/app/views/charts/draw/describe.ts';
 import { plainText } from '../../src/content/examples/finding.ts';
 import type { PlaygroundDocument } from '../../src/content/schema/document.ts';
 import { withValue } from '../../src/document/parameters.ts';
@@ -79,6 +82,19 @@ it('the headline names the bound, and gives no size to a lead over it', async ()
   expect(headline).toContain('for Debate is only a lower bound, because a reply’s price is not known.');
   expect(headline).toMatch(/is lower for .*vote.* than for Debate/i);
   expect(headline).not.toMatch(/ by /);
+});
+
+it.each([
+  ['cost-per-task', [2, 3, 4, 5, 6, 7].map((agents) => ['Debate', agents, 'lower'])],
+  ['success', []],
+])('the exported curve of %s marks the points that are a bound', async (measure, expected) => {
+  const document = beside(3, measure);
+  const { setup, curves } = await readCurves(document);
+  const whole = curves.map((curve) => ({ ...curve, isWhole: true }));
+  const [curve] = scenarioCurves({ document, setup, curves: whole, hasStage: false, snapshot: undefined });
+  const { headers, rows } = chartTable(curveChart(curve));
+  const column = headers.indexOf('Bound');
+  expect(rows.filter((row) => row[column]).map((row) => [row[0], row[1], row[column]])).toEqual(expected);
 });
 
 it('a persuasive debate does not lead at equal cost, and is not the cheapest way', async () => {

@@ -82,9 +82,22 @@ export const isUpperBound = ({ leftOut }: Served): boolean => leftOut?.upperBoun
 
 export const isBound = (result: Served): boolean => isLowerBound(result) || isUpperBound(result);
 
+export type Bound = 'lower' | 'upper';
+
+export function boundOf(result: Served): Bound | undefined {
+  if (isLowerBound(result)) return 'lower';
+  return isUpperBound(result) ? 'upper' : undefined;
+}
+
 /** "≥ 4.3¢" for a lower bound, "≤ 12" for an upper one, and otherwise the figure as it is. */
 export const markBound = (figure: string, result: Served): string =>
   isBound(result) ? `${isLowerBound(result) ? '≥' : '≤'}\u00a0${figure}` : figure;
+
+const list = new Intl.ListFormat('en-GB');
+
+/** "a lower bound for Debate". If all the `designs` are among the `names`, it names none. */
+export const nameLowerBounds = (names: readonly string[], designs: number): string =>
+  `a lower bound${names.length < designs ? ` for ${list.format(names)}` : ''}`;
 
 /** "only a lower bound, because a reply’s price is not known", for the first result that is a bound. */
 export function wordBound(...results: readonly Served[]): string | undefined {
@@ -154,8 +167,6 @@ export function listLeftOut<T extends Served>(results: readonly T[]): Listed<T>[
   });
   return named.map((result, i) => ({ result, figure: figures[i] }));
 }
-
-const list = new Intl.ListFormat('en-GB');
 
 /** "79% of requests fail for “A” and 0.5% for “B”", without names for a lone result. Undefined if nothing needs saying. */
 export function describeLeftOut(results: readonly (Served & { name: string })[]): string | undefined {

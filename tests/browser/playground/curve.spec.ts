@@ -1,5 +1,8 @@
 import { readFile } from 'node:fs/promises';
 import type { Locator, Page } from '@playwright/test';
+import { csvParse } from 'd3';
+import { encodeLink } from '../../../src/document/links/link.ts';
+import { findExample } from '../../app/playground/tweaks.ts';
 import { expect, test } from './fixture.ts';
 
 const curveOf = (page: Page): Locator => page.locator('.small-curve[aria-busy=false] figure');
@@ -148,4 +151,35 @@ test('Scaling stays legible after a change of size, though no run catches up beh
   await page.getByRole('button', { name: /^Try/ }).click();
   await expect(playground.view).toContainText('Watch the run with 48 servers');
   await expect(playground.view).toHaveCSS('opacity', '1');
+});
+
+test('a debate’s cost is a lower bound in the time chart, in Scaling and in their exports', async ({
+  playground,
+  page,
+}) => {
+  async function listMarked(chart: Locator): Promise<string[]> {
+    // The file starts with a byte order mark.
+    const rows = csvParse((await exportAs(chart, 'Data as CSV')).trimStart());
+    return [...new Set(rows.filter(({ Bound }) => Bound === 'lower').map(({ Series }) => Series))];
+  }
+  const { document } = findExample('debate-or-vote');
+  const scaling = {
+    measure: 'cost-per-task',
+    from: 1,
+    to: 4,
+    steps: 4,
+    spacing: 'linear',
+    seeds: 3,
+  } as const;
+  const view = { ...document.view, main: 'charts', charts: ['environment.cost'], scaling } as const;
+  await playground.open(encodeLink({ ...document, view }));
+  await playground.seek(0.5);
+  const overTime = playground.chart('Cost per task');
+  await expect(overTime).toContainText('a lower bound for Debate');
+  expect(await listMarked(overTime)).toEqual(['Debate']);
+
+  await playground.show('Scaling');
+  const curve = page.locator('.scaling-law-chart figure').first();
+  await expect(curve.locator('.viz-layer')).toHaveAccessibleName(/Debate: from .* at 4/);
+  expect(await listMarked(curve)).toEqual(['Debate']);
 });

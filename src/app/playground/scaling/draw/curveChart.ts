@@ -13,13 +13,14 @@ interface StyledCurve extends Omit<AnswerCurve, 'lines' | 'layers'> {
 }
 
 const dotSeries = (
-  { label, colour, x, y, readout, isInHeader }: CurveDot,
+  { label, colour, x, y, readout, bound, isInHeader }: CurveDot,
   lines: readonly ChartSeries[],
 ): ChartSeries => ({
   label,
   colour,
   x: [x],
   y: [y],
+  bounds: [bound],
   readout,
   hidesReadout: isInHeader,
   decoration: true,
@@ -56,8 +57,10 @@ function layerSeries(layer: Layer): readonly ChartSeries[] {
     }
     case 'law':
       return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: true }];
-    case 'option':
-      return [{ label: layer.label, x: layer.x, y: layer.y, colour: 'muted', dashed: false, isThin: true }];
+    case 'option': {
+      const { label, x, y, bounds } = layer;
+      return [{ label, x, y, bounds, colour: 'muted', dashed: false, isThin: true }];
+    }
     case 'styled':
       return layer.series;
     case 'level':

@@ -1,4 +1,5 @@
 /** What the curves of the Run tab and the Scaling tab share: the means on their dots, and their ghosts. */
+import { boundOf, markBound, type Served } from '../../../../analysis/statistics/leftOut.ts';
 import { formatPlotted } from '../../../../document/format.ts';
 import { settingsOf } from '../../../../document/givenLabels.ts';
 import { lineupOf } from '../../../../document/lineup.ts';
@@ -23,8 +24,16 @@ export const dotOf = (
   { label, colour }: Pick<CurveDot, 'label' | 'colour'>,
   x: number,
   y: number,
-  readout?: string,
-): CurveDot => ({ label, colour, x, y, readout });
+  figure?: string,
+  result: Served = {},
+): CurveDot => ({
+  label,
+  colour,
+  x,
+  y,
+  readout: figure && markBound(figure, result),
+  bound: boundOf(result),
+});
 
 /** The value that a run has on the curve's axis. NaN if it lacks that parameter. */
 export const placeOnAxis = ({ catalog, axis }: ScalingSetup, run: PlannedVariant): number =>

@@ -1,5 +1,6 @@
 /** Chart series for scaling curves, their laws and their breakdowns. */
 import { range } from 'd3';
+import type { Bound } from '../../../../analysis/statistics/leftOut.ts';
 import { describeParameters, describeVerdict } from '../../../../analysis/statistics/scaling/describe.ts';
 import type { Prediction } from '../../../../analysis/statistics/scaling/fit.ts';
 import type { LawId } from '../../../../analysis/statistics/scaling/laws.ts';
@@ -64,6 +65,8 @@ export interface CurveStyle {
 export interface ColouredCurve extends ScalingCurve {
   colour: Colour;
   isDotted?: boolean;
+  /** For each point, which bound it is, if it is only one. */
+  bounds?: readonly (Bound | undefined)[];
   /** A few words to write under its label, in place of its law. */
   note?: string;
   /** A simulation at a larger size, which the law was not fitted to. */
@@ -103,7 +106,7 @@ export function pointSeries(
   curve: ColouredCurve,
   { show, kind, unit, subject, hidesParameters, hidesLaws }: CurveStyle,
 ): ChartSeries {
-  const { label, colour, isDotted, formula, tested } = curve;
+  const { label, colour, isDotted, bounds, formula, tested } = curve;
   const points = tested ? [...curve.points, tested] : curve.points;
   const convert = present(show, kind, points[0]);
   const max = ceilingOf(points, unit);
@@ -113,6 +116,7 @@ export function pointSeries(
     label,
     colour,
     isDotted,
+    bounds,
     mark: !hidesLaws && (formula || clearLaw(curve)) ? 'points' : 'line+points',
     x: points.map(({ n }) => n),
     y: points.map(({ n, mean }) => convert(n, mean)),

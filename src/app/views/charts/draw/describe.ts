@@ -112,6 +112,7 @@ export function chartTable(spec: ChartSpec): DataTable {
     undrawn ? CONFIDENCE_INTERVAL : low && intervalLabel(spec);
   const kinds = [...new Set(exported.flatMap((series) => kindOf(series) ?? []))];
   const hasRuns = exported.some(({ runs }) => runs);
+  const hasBounds = exported.some(({ bounds }) => bounds?.some(Boolean));
   const hasNames = exported.some(({ pointLabels }) => pointLabels);
   const headers = [
     'Series',
@@ -120,24 +121,27 @@ export function chartTable(spec: ChartSpec): DataTable {
     ...kinds.flatMap((kind) => [`${kind}: lower`, `${kind}: upper`]),
   ];
   if (hasRuns) headers.push('Runs');
+  if (hasBounds) headers.push('Bound');
   if (hasNames) headers.push('Point');
   if (spec.x.format) headers.push(`${spec.x.label} as labelled`);
   const rows: Cell[][] = [];
   const positions: (number | undefined)[] = [];
   for (const series of exported) {
-    const { label, x, y, intervalX, runs, pointLabels, colour = 'muted' } = series;
+    const { label, x, y, intervalX, runs, bounds, pointLabels, colour = 'muted' } = series;
     // A ghost has the colour of a run, but earlier settings.
     const position = isRunColour(colour) && spec.series.includes(series) ? colour.run : undefined;
     const { low, high } = series.undrawn ?? series;
-    const addRow = (at: number, value: Cell, interval: Cell[], count: Cell = '', name = ''): void => {
+    /** A row that holds only an interval has no `point`. */
+    const addRow = (at: number, value: Cell, interval: Cell[], point = -1): void => {
       const row = [
         label,
         at,
         value,
         ...kinds.flatMap((kind) => (kind === kindOf(series) ? interval : ['', ''])),
       ];
-      if (hasRuns) row.push(count);
-      if (hasNames) row.push(name);
+      if (hasRuns) row.push(runs?.[point] ?? '');
+      if (hasBounds) row.push(bounds?.[point] ?? '');
+      if (hasNames) row.push(pointLabels?.[point] ?? '');
       if (spec.x.format) row.push(spec.x.format(at));
       rows.push(row);
       positions.push(position);
@@ -145,13 +149,7 @@ export function chartTable(spec: ChartSpec): DataTable {
     const intervalAt = (i: number): Cell[] => [low?.[i] ?? '', high?.[i] ?? ''];
     // Intervals that have x values of their own get separate rows, after the points.
     for (let i = 0; i < y.length; i++)
-      addRow(
-        x[i],
-        series.isRange ? '' : valueOf(series, i),
-        intervalX ? ['', ''] : intervalAt(i),
-        runs?.[i],
-        pointLabels?.[i],
-      );
+      addRow(x[i], series.isRange ? '' : valueOf(series, i), intervalX ? ['', ''] : intervalAt(i), i);
     if (intervalX) for (let i = 0; i < intervalX.length; i++) addRow(intervalX[i], '', intervalAt(i));
   }
   for (const name of spec.leftOut ?? []) rows.push([`${name} (left out)`, ...headers.slice(1).fill('')]);
