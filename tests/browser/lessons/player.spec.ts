@@ -141,11 +141,12 @@ test('on a low phone, a lesson’s controls follow its chart and do not cover it
   async function expectChartAboveControls(): Promise<void> {
     const plot = page.locator('.viz-chart .viz-plot:visible').first();
     await expect(plot).toBeVisible();
-    const [chart, controls] = await Promise.all([
-      plot.boundingBox(),
-      page.locator('.playground-dock').boundingBox(),
-    ]);
-    expect(chart!.y + chart!.height).toBeLessThanOrEqual(controls!.y);
+    // Both move as the text above them changes, so they are read in the same frame.
+    const gap = await plot.evaluate((chart) => {
+      const controls = chart.closest('.playground')!.querySelector('.playground-dock')!;
+      return controls.getBoundingClientRect().top - chart.getBoundingClientRect().bottom;
+    });
+    expect(gap).toBeGreaterThanOrEqual(0);
   }
   await lab.open('lessons/gossip/3');
   await expect(app.picture).toBeVisible();
